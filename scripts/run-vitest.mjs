@@ -31,7 +31,7 @@ export function newResults(name) {
 export async function runVitest(args, results, { timeOver, env = process.env, ...options } = {}) {
   const id = randomUUID();
   const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'test-reporter.mjs')}`];
-  const child = spawn(vitest, ['run', ...reporters, ...args], {
+  const child = spawn(vitest, ['run', '--allowOnly=false', ...reporters, ...args], {
     cwd: root,
     stdio: ['ignore', 1, 2],
     ...options,
@@ -41,6 +41,14 @@ export async function runVitest(args, results, { timeOver, env = process.env, ..
   const status = child.exitCode ?? (child.signalCode === null ? 'time-over' : 1);
   if (status === 'time-over') await endProcesses(`SUCCESSION_TEST_RUN=${id}`);
   return { status, files: readResults(results) };
+}
+
+/** From now on, Ctrl-C and SIGTERM only set the exit status and resolve this promise, so that a summary can follow. */
+export async function interruption() {
+  // The listeners stay: npm passes the signal of the terminal on, so it can arrive twice.
+  process.exitCode = await new Promise((resolve) => {
+    process.on('SIGINT', () => resolve(130)).on('SIGTERM', () => resolve(143));
+  });
 }
 
 /** The test files that these arguments of Vitest choose. @param {readonly string[]} filters */

@@ -23,6 +23,15 @@ export default class ResultsReporter {
   /** @param {import('vitest/node').Vitest} vitest */
   onInit(vitest) {
     vitest.onCancel(() => void (this.isCancelled = true));
+    // Vitest reports uncaught errors only at its end, which a run that is cut short does not reach.
+    let known = 0;
+    setInterval(() => {
+      const errors = /** @type {TestError[]} */ (vitest.state.getUnhandledErrors()).slice(known);
+      known += errors.length;
+      for (const error of errors)
+        for (const file of vitest.state.getTestModules([String(error['VITEST_TEST_PATH'])]))
+          append(file, { hasEnded: false, seconds: 0, tests: [failureOutside([error])] });
+    }, 250).unref();
   }
 
   /** @param {import('vitest/node').TestCase} test */

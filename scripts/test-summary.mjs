@@ -37,6 +37,7 @@ export function summaryOf(runs, { leftOut, mayLack, seconds, expected = [], fail
   const passed = testsIn(files, ({ status }) => status === 'passed').length;
   if (passed + failures.length === 0) failures.push('no test has run to its end');
   const text = [
+    ...runs.flatMap(unprintedDetails),
     ...[...new Set(files.map(({ tier }) => tier))].flatMap((tier) => slowestOf(tier, files)),
     ...(left === sweeps ? [] : [`${left - sweeps} long tests are left to \`npm run test:all\`.`]),
     ...(sweeps === 0
@@ -45,11 +46,20 @@ export function summaryOf(runs, { leftOut, mayLack, seconds, expected = [], fail
     ...notes,
     `Time: ${timeWords(seconds)}`,
     '',
-    ...section('Left out, because this machine lacks what they need:', mayLack ? lacking : []),
+    ...section('Skipped, for example because this machine lacks a program:', mayLack ? lacking : []),
     ...section('Failed:', failures),
     `${passed} passed, ${failures.length} failed, ${left + (mayLack ? lacking.length : 0)} skipped\n`,
   ].join('\n');
   return { text, hasFailed: failures.length > 0 };
+}
+
+/** Vitest prints the details of failures only at its end. @param {import('./run-vitest.mjs').VitestRun} run */
+function unprintedDetails({ status, files }) {
+  return (status === 'time-over' ? files : []).flatMap((file) =>
+    file.tests
+      .filter((test) => test.status === 'failed')
+      .flatMap(({ name, details = '' }) => section(`${file.name} > ${name}`, details.split('\n'))),
+  );
 }
 
 /** Vitest can fail outside of all files. @param {import('./run-vitest.mjs').VitestRun} run */

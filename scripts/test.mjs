@@ -2,7 +2,7 @@
 
 import process from 'node:process';
 import { doubtAboutCommit, treeState } from './tested-commit.mjs';
-import { moduleTagOf, newResults, runVitest, testFiles } from './run-vitest.mjs';
+import { interruption, moduleTagOf, newResults, runVitest, testFiles } from './run-vitest.mjs';
 import { setUp } from './setup.mjs';
 import { furtherChecks, lint, runChecks, types } from './static-checks.mjs';
 import { summaryOf } from './test-summary.mjs';
@@ -62,7 +62,7 @@ const expected = listed.filter((file) => !leftOut.includes(moduleTagOf(file)));
 const filter = ['--tags-filter', leftOut.map((tag) => `!${tag}`).join(' && ')];
 const [failedChecks, run] = await Promise.all([
   runChecks(checks),
-  runVitest([...choice, ...filter, '--allowOnly=false', ...expected], newResults(name)),
+  runVitest([...choice, ...filter, ...expected], newResults(name), { timeOver: interruption() }),
 ]);
 const doubt = tree && doubtAboutCommit(tree, treeState());
 const { text, hasFailed } = summaryOf([run], {
@@ -81,7 +81,7 @@ const { text, hasFailed } = summaryOf([run], {
   ],
 });
 process.stdout.write(text);
-process.exitCode = hasFailed ? 1 : doubt === null ? 0 : 3;
+process.exitCode ??= hasFailed ? 1 : doubt === null ? 0 : 3;
 
 /** @param {string} message */
 function say(message) {

@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { campaignTable } from './campaign-table.mjs';
 import { root } from './checkout.mjs';
 import { endingMs } from './end-processes.mjs';
-import { newResults, runVitest, testFiles } from './run-vitest.mjs';
+import { interruption, newResults, runVitest, testFiles } from './run-vitest.mjs';
 import { setUp } from './setup.mjs';
 import { section, summaryOf } from './test-summary.mjs';
 
@@ -27,18 +27,25 @@ for (const path of paths)
     refuse(`No file with sweeps or seeds has ${path} in its path.`);
 
 const deadlineMs = minutes * 60_000 - endingMs;
-const timeOver = sleep(Math.max(0, deadlineMs - performance.now()), null, { ref: false });
+const timeOver = Promise.race([
+  sleep(Math.max(0, deadlineMs - performance.now()), null, { ref: false }),
+  interruption(),
+]);
 const runs = [];
 /** @type {string[]} */
 const waiting = [];
-while (performance.now() < deadlineMs) {
+while (performance.now() < deadlineMs && process.exitCode === undefined) {
   if (waiting.length === 0) waiting.push(...files);
   const [file = ''] = waiting.splice(randomInt(waiting.length), 1);
   const seed = String(randomInt(2, 1e6));
   const command = `SUCCESSION_SWEEP=${seed} npx vitest run ${file}`;
   process.stderr.write(`test: ${command}\n`);
   const env = { ...process.env, SUCCESSION_SWEEP: seed };
-  runs.push({ ...(await runVitest([file], newResults('withstand'), { env, timeOver })), file, command });
+  runs.push({
+    ...(await runVitest([file], newResults(`withstand/${seed}`), { env, timeOver })),
+    file,
+    command,
+  });
 }
 
 const ended = new Set(runs.flatMap(({ status, file }) => (status === 'time-over' ? [] : [file])));
@@ -56,11 +63,12 @@ const { text, hasFailed } = summaryOf(runs, {
   notes,
 });
 process.stdout.write(`\n${campaignTable(runs.flatMap((run) => run.files))}${text}`);
-process.exitCode = hasFailed ? 1 : 0;
+process.exitCode ??= hasFailed ? 1 : 0;
 
 /** @param {import('./run-vitest.mjs').VitestRun} run */
-function remarkOn({ status }) {
-  return status === 0 ? '' : status === 'time-over' ? '  # ended when the time was over' : '  # FAILED';
+function remarkOn({ status, files: results }) {
+  if (results.some(({ tests }) => tests.some((test) => test.status === 'failed'))) return '  # FAILED';
+  return status === 0 ? '' : status === 'time-over' ? '  # cut short' : '  # FAILED';
 }
 
 /** Whether a sweep gives the file other seeds or more cases. @param {string} file */

@@ -15,11 +15,12 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { runVitest } from '../../scripts/run-vitest.mjs';
+import { runVitest, testFiles } from '../../scripts/run-vitest.mjs';
 import { readResults } from '../../scripts/test-reporter.mjs';
 import { summaryOf } from '../../scripts/test-summary.mjs';
 import { doubtAboutCommit, treeState } from '../../scripts/tested-commit.mjs';
 import { processesOf } from '../support/zookeeper/temporary-lab.js';
+import { long } from '../support/all-cases.js';
 
 const root = join(import.meta.dirname, '../..');
 const folder = mkdtempSync(join(tmpdir(), 'succession-suites-'));
@@ -45,6 +46,9 @@ const samples = {
     test('is slow', { tags: ['long'] }, () => {});
     test('is slower', { tags: ['long', 'sweep'] }, () => {});
     test('a false property', () => fc.assert(fc.property(fc.nat(), (number) => number < 5)));`,
+  'uncaught.test.ts': `
+    import { test } from 'vitest';
+    test('never ends', { timeout: 60_000 }, () => new Promise(() => void Promise.reject(new Error('lost\\non zk2'))));`,
   'endless.test.ts': `
     import { spawn } from 'node:child_process';
     import { test } from 'vitest';
@@ -103,7 +107,7 @@ describe('a suite without the long tests', () => {
 
   test('has used the seed for a false property, and tells how to repeat it', () => {
     expect(run.output).toContain('seed: 77,');
-    expect(run.output).toContain('Repeat it: SUCCESSION_PROPERTY_SEED=77 npx vitest run mixed.test.ts');
+    expect(run.output).toContain('Repeat it: SUCCESSION_SWEEP=77 npx vitest run mixed.test.ts');
   });
 });
 
@@ -129,6 +133,23 @@ test('when the time is over, a found fault counts, guards do their work, and no 
     true,
     [],
   ]);
+});
+
+test('when the time is over, an uncaught error counts, and is shown with its details', long, async () => {
+  const timeOver = vi.waitUntil(() => readResults(join(folder, 'cut')).length > 0, 50_000);
+  const { text } = summaryOf([await vitest('cut', ['uncaught'], { timeOver })], suite);
+  expect(text).toMatch(/on zk2\n[^]*\n0 passed, 1 failed, 0 skipped\n$/);
+});
+
+test('each test file belongs to a tier', long, () => {
+  const tracked = execFileSync('git', ['ls-files', '*.test.*'], { cwd: root, encoding: 'utf8' });
+  const inTiers = new Set(testFiles());
+  expect(
+    tracked
+      .trim()
+      .split('\n')
+      .filter((file) => !inTiers.has(file)),
+  ).toEqual([]);
 });
 
 test('only unchanged files of one commit give a result of that commit', () => {

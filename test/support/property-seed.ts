@@ -8,6 +8,11 @@ const given = process.env['SUCCESSION_PROPERTY_SEED'] ?? process.env['SUCCESSION
 if (!/^\d{1,9}$/.test(given))
   throw new Error(`SUCCESSION_PROPERTY_SEED must be a number of up to nine digits, not '${given}'`);
 
+const variables = ['SUCCESSION_SWEEP', 'SUCCESSION_PROPERTY_SEED']
+  .filter((name) => name in process.env)
+  .map((name) => `${name}=${process.env[name]} `)
+  .join('');
+
 fc.configureGlobal({ seed: Number(given) });
 
 beforeEach(({ onTestFailed }) =>
@@ -15,6 +20,6 @@ beforeEach(({ onTestFailed }) =>
     const file = relative(process.cwd(), task.file.filepath);
     for (const error of task.result?.errors ?? [])
       if (error.message.startsWith('Property '))
-        error.message += `\n\nRepeat it: SUCCESSION_PROPERTY_SEED=${given} npx vitest run ${file}`;
+        error.message += `\n\nRepeat it: ${variables}npx vitest run ${file}`;
   }),
 );
