@@ -16,6 +16,7 @@ interface Case {
   readonly leader?: Partial<ServiceObservation>;
   readonly host?: Partial<HostObservation>;
   readonly server?: Partial<StartedServer>;
+  readonly followers?: readonly string[];
 }
 
 function report(address: string, given: Partial<ServiceObservation> = {}): [string, ServiceObservation] {
@@ -31,7 +32,7 @@ function report(address: string, given: Partial<ServiceObservation> = {}): [stri
   return [address, { address, port: 'open', evidence: '', ...unknown, ...figures, ...given }];
 }
 
-function verdict({ own, leader, host, server }: Case): string {
+function verdict({ own, leader, host, server, followers = ['zk2'] }: Case): string {
   const process = { running: true, process: 'new', ages: { processSeconds: 60, listSeconds: 59 } };
   const files = { enabled: null, serverId: 1, ensemble: right, stamp: null, hasData: true };
   return judgeList(
@@ -39,7 +40,7 @@ function verdict({ own, leader, host, server }: Case): string {
     { kind: 'observed', address: 'zk1', start: 'allowed', ...process, ...files, ...host },
     new Map([
       report('zk1', own),
-      report('zk2', { mode: 'follower' }),
+      ...followers.map((address) => report(address, { mode: 'follower' })),
       report('zk3', { mode: 'leader', syncedFollowers: 1, ...leader }),
     ]),
   ).kind;
@@ -47,6 +48,15 @@ function verdict({ own, leader, host, server }: Case): string {
 
 test.each<[string, Case]>([
   ['is standalone, whatever its file says', { own: { mode: 'standalone' } }],
+  [
+    'is a standalone seed, while the outgoing member still follows',
+    {
+      own: { mode: 'standalone' },
+      leader: { syncedFollowers: 2 },
+      server: { lists: [listOf('old zk2 zk3'), right], hasFurtherLists: true },
+      followers: ['old', 'zk2'],
+    },
+  ],
   ['is about to be standalone', { own: { port: 'refused' }, host: { ensemble: [] } }],
   ['leads itself', { own: { mode: 'leader', ensemble: listOf('zk1') } }],
   ['follows in another ensemble', { own: { mode: 'follower', ensemble: renamed } }],

@@ -49,7 +49,9 @@ export function judgeList(server: StartedServer, host: HostObservation, services
   if (report.mode !== 'standalone') return judgeServing(server, host, report, services);
   // If the leader counts this member, then another program answers on its client port.
   const isCounted =
-    idOf(server.lists.flat(), server.address) !== undefined && hasAllFollowers(server, services);
+    idOf(server.lists.flat(), server.address) !== undefined &&
+    hasAllFollowers(server, services) &&
+    !isBeforeItsJoin(server, services);
   return mayBeAlone(server) || isCounted ? noSign : wrong('served as a standalone server', true);
 }
 
@@ -107,6 +109,19 @@ function hasAllFollowers({ address, lists }: StartedServer, services: Services):
   // Some versions count observers as followers.
   const observers = [...services.values()].filter(({ mode }) => mode === 'observer').length;
   return (otherLeader(address, services)?.syncedFollowers ?? -1) - observers >= voters - 1;
+}
+
+/** A new member beside the whole former ensemble: the followers that the leader counts are those of that ensemble. */
+function isBeforeItsJoin(
+  { address, lists: [before = [], after = []] }: StartedServer,
+  services: Services,
+): boolean {
+  const serving = servingOf(services);
+  return (
+    idOf(before, address) === undefined &&
+    after.length <= before.length &&
+    before.every((member) => serving.includes(member.address))
+  );
 }
 
 /** The list in the file, if nothing shows that the process has loaded another one. Otherwise null. */
