@@ -16,6 +16,11 @@ function failureOutside(errors) {
   return { name: '(outside of its tests)', status: 'failed', tags: [], seconds: 0, ...errorOf(errors) };
 }
 
+/** Vitest makes an object of all that is thrown. @param {unknown} error @returns {error is TestError} */
+function isTestError(error) {
+  return typeof error === 'object' && error !== null;
+}
+
 // oxlint-disable-next-line import/no-default-export -- Vitest requires it
 export default class ResultsReporter {
   isCancelled = false;
@@ -26,9 +31,9 @@ export default class ResultsReporter {
     // Vitest reports uncaught errors only at its end, which a run that is cut short does not reach.
     let known = 0;
     setInterval(() => {
-      const errors = /** @type {TestError[]} */ (vitest.state.getUnhandledErrors()).slice(known);
+      const errors = vitest.state.getUnhandledErrors().slice(known);
       known += errors.length;
-      for (const error of errors)
+      for (const error of errors.filter(isTestError))
         for (const file of vitest.state.getTestModules([String(error['VITEST_TEST_PATH'])]))
           append(file, { hasEnded: false, seconds: 0, tests: [failureOutside([error])] });
     }, 250).unref();

@@ -19,8 +19,8 @@ export function labOfFile(): () => KubernetesLab {
   return () => lab;
 }
 
-/** With Java's usual cache of 30 s, each restart would wait that long. */
-export const shortCache = '-Dsun.net.inetaddr.ttl=1';
+/** With Java's usual cache of 30 s, each restart would wait that long. And BusyBox is slow to read the usual 64 MB of a log. */
+export const quickOptions = '-Dsun.net.inetaddr.ttl=1 -Dzookeeper.preAllocSize=4096';
 
 export const soon = { timeout: 240_000, interval: 1000 };
 
@@ -33,7 +33,7 @@ export async function installRelease(
   rights: Rights,
   values: object = {},
 ) {
-  await lab.helm(namespace, { javaOptions: shortCache, ...values }, '--wait');
+  await lab.helm(namespace, { javaOptions: quickOptions, ...values }, '--wait');
   const kubeconfig = await lab.account(namespace, rights);
   const folder = join(lab.folder, namespace);
   const home = join(folder, 'home');

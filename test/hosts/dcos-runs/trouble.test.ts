@@ -1,11 +1,10 @@
 // Faults before and during a run on DC/OS. Each has a cause and a remedy, or the run survives it. No write is lost.
-// @module-tag long
+// @module-tag sweep
 
 import { copyFileSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { sweep } from '../../support/all-cases.js';
 import type { CommandEnd, RunningCommand } from '../../support/commands/command.js';
 import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import {
@@ -154,7 +153,7 @@ describe.skipIf(lacking !== null)('trouble on three masters of DC/OS 1.9.10', ()
       expectStop(refused, 5, new RegExp(`${one}: security`));
     });
 
-    test('every connection dies in the middle of an upgrade', sweep, async () => {
+    test('every connection dies in the middle of an upgrade', async () => {
       const running = lab.begin('apply', plan, '--yes', '--ignore', 'audit');
       await upgradeOf(running, null);
       expect(dropConnections(lab)).toBeGreaterThan(1);
@@ -163,68 +162,60 @@ describe.skipIf(lacking !== null)('trouble on three masters of DC/OS 1.9.10', ()
     });
   });
 
-  test(
-    'killed in an install and in a round of agents; the operator cut off; a master rebooted',
-    sweep,
-    async () => {
-      const { present, next } = await thirdMaster();
-      const plan = await lab.plan('--replace', `${present}=${next}`);
-      const first = lab.begin('apply', plan, '--yes', '--ignore', 'audit');
-      await first.tells(/ 1\.\d+ install (\S+):/);
-      await dieHard(first);
-      let running = resume();
-      const cut = await upgradeOf(running, null);
-      await lab.order('partition', cut, '--from', operator);
-      await new Promise((wake) => setTimeout(wake, 20_000));
-      await lab.order('heal', cut);
-      const rebooted = await Promise.race([upgradeOf(running, cut), running.end]);
-      if (typeof rebooted !== 'string') {
-        expectStop(rebooted, 4, new RegExp(cut));
-        running = resume();
-      }
-      const second = typeof rebooted === 'string' ? rebooted : await upgradeOf(running, cut);
-      await lab.order('reboot', second);
-      const round = await Promise.race([running.tells(/(to the agent)/), running.end]);
-      if (typeof round !== 'string') {
-        expectStop(round, 4, new RegExp(second));
-        running = resume();
-        await running.says('to the agent');
-      }
-      await dieHard(running);
-      await expectWhole(lab, 'killed, cut off, rebooted', await resume().end);
-    },
-  );
+  test('killed in an install and in a round of agents; the operator cut off; a master rebooted', async () => {
+    const { present, next } = await thirdMaster();
+    const plan = await lab.plan('--replace', `${present}=${next}`);
+    const first = lab.begin('apply', plan, '--yes', '--ignore', 'audit');
+    await first.tells(/ 1\.\d+ install (\S+):/);
+    await dieHard(first);
+    let running = resume();
+    const cut = await upgradeOf(running, null);
+    await lab.order('partition', cut, '--from', operator);
+    await new Promise((wake) => setTimeout(wake, 20_000));
+    await lab.order('heal', cut);
+    const rebooted = await Promise.race([upgradeOf(running, cut), running.end]);
+    if (typeof rebooted !== 'string') {
+      expectStop(rebooted, 4, new RegExp(cut));
+      running = resume();
+    }
+    const second = typeof rebooted === 'string' ? rebooted : await upgradeOf(running, cut);
+    await lab.order('reboot', second);
+    const round = await Promise.race([running.tells(/(to the agent)/), running.end]);
+    if (typeof round !== 'string') {
+      expectStop(round, 4, new RegExp(second));
+      running = resume();
+      await running.says('to the agent');
+    }
+    await dieHard(running);
+    await expectWhole(lab, 'killed, cut off, rebooted', await resume().end);
+  });
 
-  test(
-    'no web server during the install; a kill during an update; an old upgrade script by hand; a master dies',
-    sweep,
-    async () => {
-      const { present, next, unusedAddress } = await thirdMaster();
-      const old = await generate(present, unusedAddress);
-      const plan = await lab.plan('--replace', `${present}=${next}`);
-      const first = lab.begin('apply', plan, '--yes', '--ignore', 'audit');
-      await first.says(' 1.1 stop');
-      await lab.on(bootstrap, 'systemctl stop nginx');
-      expectStop(await first.end, 4, new RegExp(`\\(action-failed\\).*install ${next}`), /nginx/);
-      await lab.on(bootstrap, 'systemctl start nginx');
+  test('no web server during the install; a kill during an update; an old upgrade script by hand; a master dies', async () => {
+    const { present, next, unusedAddress } = await thirdMaster();
+    const old = await generate(present, unusedAddress);
+    const plan = await lab.plan('--replace', `${present}=${next}`);
+    const first = lab.begin('apply', plan, '--yes', '--ignore', 'audit');
+    await first.says(' 1.1 stop');
+    await lab.on(bootstrap, 'systemctl stop nginx');
+    expectStop(await first.end, 4, new RegExp(`\\(action-failed\\).*install ${next}`), /nginx/);
+    await lab.on(bootstrap, 'systemctl start nginx');
 
-      const second = resume();
-      const survivor = await upgradeOf(second, null);
-      await dieHard(second);
-      const third = resume();
-      await upgradeOf(third, survivor);
-      await runUpgrade(survivor, old);
-      expectStop(await third.end, 4, new RegExp(`\\(unexpected-configuration\\).*${survivor}`));
-      await runUpgrade(survivor, await newestUpgrade());
-      const settled = `grep -qF ${next} /var/lib/dcos/exhibitor/conf/zoo.cfg`;
-      await lab.on(survivor, `for i in $(seq 240); do ${settled} && exit 0; sleep 0.5; done; exit 1`);
+    const second = resume();
+    const survivor = await upgradeOf(second, null);
+    await dieHard(second);
+    const third = resume();
+    await upgradeOf(third, survivor);
+    await runUpgrade(survivor, old);
+    expectStop(await third.end, 4, new RegExp(`\\(unexpected-configuration\\).*${survivor}`));
+    await runUpgrade(survivor, await newestUpgrade());
+    const settled = `grep -qF ${next} /var/lib/dcos/exhibitor/conf/zoo.cfg`;
+    await lab.on(survivor, `for i in $(seq 240); do ${settled} && exit 0; sleep 0.5; done; exit 1`);
 
-      const fourth = resume();
-      await fourth.says('resumed by');
-      await lab.order('kill', survivor);
-      expectStop(await fourth.end, 4, new RegExp(`Stopped [^\\n]*${survivor}`));
-      await lab.order('start', survivor);
-      await expectWhole(lab, 'old upgrade, killed, dead master', await resume().end);
-    },
-  );
+    const fourth = resume();
+    await fourth.says('resumed by');
+    await lab.order('kill', survivor);
+    expectStop(await fourth.end, 4, new RegExp(`Stopped [^\\n]*${survivor}`));
+    await lab.order('start', survivor);
+    await expectWhole(lab, 'old upgrade, killed, dead master', await resume().end);
+  });
 });

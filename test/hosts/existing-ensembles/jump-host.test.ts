@@ -130,7 +130,7 @@ describe.skipIf(lacking !== null)(
       });
     });
 
-    test('forbidden forwarding is named, and nothing is changed', async ({ onTestFinished }) => {
+    test('forbidden forwarding is named, and nothing is changed', sweep, async ({ onTestFinished }) => {
       const settings = '/etc/ssh/sshd_config.d/00-forwarding.conf';
       const onAll = (command: string) =>
         Promise.all(hosts.map((host) => lab.on(host, `${command} && systemctl restart ssh`)));

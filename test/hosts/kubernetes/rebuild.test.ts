@@ -1,9 +1,9 @@
 // `apply --rebuild` on a real Kubernetes cluster. kazoo is the judge.
-// @module-tag long
+// @module-tag sweep
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
-import { cases, sweep } from '../../support/all-cases.js';
+import { cases } from '../../support/all-cases.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 import { runKilled } from '../../support/commands/run-killed.js';
 
@@ -18,7 +18,7 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     return zk;
   };
 
-  test.for(cases(['Parallel'], ['OrderedReady']))('with kill -9: %s', sweep, async (policy) => {
+  test.for(cases(['Parallel'], ['OrderedReady']))('with kill -9: %s', async (policy) => {
     const zk = await install(`killed-${policy.toLowerCase()}`, { podManagementPolicy: policy });
     const pod = await zk.follower();
     await zk.inPod(pod, `touch ${mark}`);
@@ -59,7 +59,7 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     await zk.expectAsInstalled();
   });
 
-  test('a `kubectl port-forward` that hangs does not stop the run', sweep, async () => {
+  test('a `kubectl port-forward` that hangs does not stop the run', async () => {
     const zk = await install('hanging');
     const pod = await zk.follower();
     const verdict = await zk.writer();
@@ -73,62 +73,54 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     await zk.expectAsInstalled();
   });
 
-  test(
-    'if the process dies beside the second pod, status explains the held leader, also after the run is abandoned',
-    sweep,
-    async () => {
-      const zk = await install('held');
-      const pod = `zk-${(await zk.modes()).indexOf('leader')}`;
-      const verdict = await zk.writer();
-      // The script that erases the disk outlives the process.
-      const isUnchanged = `PATH=\${PATH#*:} kubectl -n held get pod ${pod} -o yaml | grep -q disk-unchanged`;
-      zk.beforeKubectl(`case "$*" in *exec*${pod}-succession*) ${isUnchanged} || kill -9 $PPID;; esac`);
-      await zk.run('apply', '--rebuild', pod, '--yes');
-      zk.beforeKubectl('');
-      expect(await zk.uids()).toHaveProperty(`${pod}-succession`);
+  test('if the process dies beside the second pod, status explains the held leader, also after the run is abandoned', async () => {
+    const zk = await install('held');
+    const pod = `zk-${(await zk.modes()).indexOf('leader')}`;
+    const verdict = await zk.writer();
+    // The script that erases the disk outlives the process.
+    const isUnchanged = `PATH=\${PATH#*:} kubectl -n held get pod ${pod} -o yaml | grep -q disk-unchanged`;
+    zk.beforeKubectl(`case "$*" in *exec*${pod}-succession*) ${isUnchanged} || kill -9 $PPID;; esac`);
+    await zk.run('apply', '--rebuild', pod, '--yes');
+    zk.beforeKubectl('');
+    expect(await zk.uids()).toHaveProperty(`${pod}-succession`);
 
-      const held = await zk.status();
-      const run = held.openRun?.run ?? '';
-      const finding = {
-        code: 'pod-held',
-        host: pod,
-        remedy: expect.stringContaining(`succession resume ${run}`) as unknown,
-      };
-      expect(held.checks?.findings).toContainEqual(expect.objectContaining(finding));
-      expect(held.members.find(({ address }) => address === pod)).toMatchObject({ running: false });
-      expect(held.members.some(({ empty }) => empty === true)).toBe(false);
+    const held = await zk.status();
+    const run = held.openRun?.run ?? '';
+    const finding = {
+      code: 'pod-held',
+      host: pod,
+      remedy: expect.stringContaining(`succession resume ${run}`) as unknown,
+    };
+    expect(held.checks?.findings).toContainEqual(expect.objectContaining(finding));
+    expect(held.members.find(({ address }) => address === pod)).toMatchObject({ running: false });
+    expect(held.members.some(({ empty }) => empty === true)).toBe(false);
 
-      expect(expectStatus(await zk.run('rollback', '--yes'), 5)).toContain(`succession resume ${run}`);
-      expectStatus(await zk.run('runs', '--abandon', run), 0);
-      expect(expectStatus(await zk.run('apply', '--restart', pod, '--yes'), 5)).toContain(
-        `succession apply --rebuild ${pod}`,
-      );
-      expectStatus(await zk.run('apply', '--rebuild', pod, '--yes'), 0);
-      expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1 });
-      await zk.expectAsInstalled();
-    },
-  );
+    expect(expectStatus(await zk.run('rollback', '--yes'), 5)).toContain(`succession resume ${run}`);
+    expectStatus(await zk.run('runs', '--abandon', run), 0);
+    expect(expectStatus(await zk.run('apply', '--restart', pod, '--yes'), 5)).toContain(
+      `succession apply --rebuild ${pod}`,
+    );
+    expectStatus(await zk.run('apply', '--rebuild', pod, '--yes'), 0);
+    expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1 });
+    await zk.expectAsInstalled();
+  });
 
-  test(
-    'under OrderedReady, two of five pods in a crash loop are rebuilt, the lower one first',
-    sweep,
-    async () => {
-      const zk = await install('ordered', { podManagementPolicy: 'OrderedReady', replicas: 5 });
-      await zk.inPod('zk-0', 'echo rubbish >/data/zookeeper/version-2/currentEpoch; kill 1');
-      await zk.inPod('zk-3', 'echo rubbish >/data/zookeeper/version-2/currentEpoch; kill 1');
-      await expect
-        .poll(() => zk.kubectl('get', 'pods'), soon)
-        .toMatch(/zk-0 +0\/1 +CrashLoop[^]*zk-3 +0\/1 +CrashLoop/);
-      const uids = await zk.uids();
+  test('under OrderedReady, two of five pods in a crash loop are rebuilt, the lower one first', async () => {
+    const zk = await install('ordered', { podManagementPolicy: 'OrderedReady', replicas: 5 });
+    await zk.inPod('zk-0', 'echo rubbish >/data/zookeeper/version-2/currentEpoch; kill 1');
+    await zk.inPod('zk-3', 'echo rubbish >/data/zookeeper/version-2/currentEpoch; kill 1');
+    await expect
+      .poll(() => zk.kubectl('get', 'pods'), soon)
+      .toMatch(/zk-0 +0\/1 +CrashLoop[^]*zk-3 +0\/1 +CrashLoop/);
+    const uids = await zk.uids();
 
-      expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-3', '--yes'), 5)).toContain(
-        'use --rebuild zk-0',
-      );
-      expect(await zk.uids()).toEqual(uids);
+    expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-3', '--yes'), 5)).toContain(
+      'use --rebuild zk-0',
+    );
+    expect(await zk.uids()).toEqual(uids);
 
-      const { cluster } = await zk.status();
-      expectStatus(await zk.run('apply', '--rebuild', 'zk-0,zk-3', '--yes', '--confirm', cluster), 0);
-      expect(await zk.modes(Object.keys(uids))).not.toContain('none');
-    },
-  );
+    const { cluster } = await zk.status();
+    expectStatus(await zk.run('apply', '--rebuild', 'zk-0,zk-3', '--yes', '--confirm', cluster), 0);
+    expect(await zk.modes(Object.keys(uids))).not.toContain('none');
+  });
 });

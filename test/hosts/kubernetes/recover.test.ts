@@ -62,51 +62,57 @@ describe.skipIf(lacking !== null)(
       };
     };
 
-    test('after two lost claims, the survivor gives its data to all, and those of the empty majority are set aside', async () => {
-      const zk = await install('lost');
-      await zk.write('/before', 200, all, 50_000);
-      await zk.loseTwoClaims();
-      await zk.write('/meanwhile', 50, ['zk-1', 'zk-2']);
-      const uids = await zk.uids();
-      const claims = () => zk.kubectl('get', 'pvc', '-o', 'jsonpath={.items[*].metadata.uid}');
-      const claimsBefore = await claims();
+    test(
+      'after two lost claims, the survivor gives its data to all, and those of the empty majority are set aside',
+      sweep,
+      async () => {
+        const zk = await install('lost');
+        await zk.write('/before', 200, all, 50_000);
+        await zk.loseTwoClaims();
+        await zk.write('/meanwhile', 50, ['zk-1', 'zk-2']);
+        const uids = await zk.uids();
+        const claims = () => zk.kubectl('get', 'pvc', '-o', 'jsonpath={.items[*].metadata.uid}');
+        const claimsBefore = await claims();
 
-      const keep = 'succession recover --from-disk zk-0';
-      await expect.poll(zk.findings, soon).toContainEqual(
-        finding({
-          code: 'newer-data',
-          commands: expect.arrayContaining([finding({ command: keep })]) as unknown,
-        }),
-      );
-      expect(expectStatus(await zk.run('recover', ...zk.confirm), 5)).toContain('--from-disk zk-0');
-      expect(expectStatus(await zk.run('recover', '--gone', 'zk-1'), 2)).toContain(
-        'do not work on Kubernetes',
-      );
-      const unconfirmed = await zk.run('recover', '--from-disk', 'zk-0');
-      expect(expectStatus(unconfirmed, 2)).toContain('what only zk-1 and zk-2 have now. A quorum serves now');
-      expect(await zk.uids()).toEqual(uids);
+        const keep = 'succession recover --from-disk zk-0';
+        await expect.poll(zk.findings, soon).toContainEqual(
+          finding({
+            code: 'newer-data',
+            commands: expect.arrayContaining([finding({ command: keep })]) as unknown,
+          }),
+        );
+        expect(expectStatus(await zk.run('recover', ...zk.confirm), 5)).toContain('--from-disk zk-0');
+        expect(expectStatus(await zk.run('recover', '--gone', 'zk-1'), 2)).toContain(
+          'do not work on Kubernetes',
+        );
+        const unconfirmed = await zk.run('recover', '--from-disk', 'zk-0');
+        expect(expectStatus(unconfirmed, 2)).toContain(
+          'what only zk-1 and zk-2 have now. A quorum serves now',
+        );
+        expect(await zk.uids()).toEqual(uids);
 
-      const printed = expectStatus(await zk.run('recover', '--from-disk', 'zk-0', ...zk.confirm), 0);
+        const printed = expectStatus(await zk.run('recover', '--from-disk', 'zk-0', ...zk.confirm), 0);
 
-      expect(await zk.count('/before')).toEqual([200, 200, 200]);
-      expect(await zk.count('/meanwhile')).toEqual([0, 0, 0]);
-      expectStatus(await zk.run('status'), 0);
-      await zk.expectAsInstalled();
+        expect(await zk.count('/before')).toEqual([200, 200, 200]);
+        expect(await zk.count('/meanwhile')).toEqual([0, 0, 0]);
+        expectStatus(await zk.run('status'), 0);
+        await zk.expectAsInstalled();
 
-      const [, run = ''] = /--from-backup (\S+)/.exec(printed) ?? [];
-      expectStatus(await zk.run('recover', '--from-backup', run, '--from-disk', 'zk-2', ...zk.confirm), 0);
-      expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
-      expect(await claims()).toBe(claimsBefore);
-      await zk.expectAsInstalled();
+        const [, run = ''] = /--from-backup (\S+)/.exec(printed) ?? [];
+        expectStatus(await zk.run('recover', '--from-backup', run, '--from-disk', 'zk-2', ...zk.confirm), 0);
+        expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
+        expect(await claims()).toBe(claimsBefore);
+        await zk.expectAsInstalled();
 
-      const removals = (await zk.run('show', run)).out.match(/kubectl .* rm -r .*/g) ?? [];
-      expect(removals).toHaveLength(3);
-      const kept = () => zk.inPod('zk-1', 'ls /data/zookeeper/succession-backup');
-      expect(await kept()).toContain(run);
-      await lab().admin(['env', `KUBECONFIG=${zk.kubeconfig}`, 'sh', '-ec', removals.join('\n')]);
-      expect(await kept()).not.toContain(run);
-      expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
-    });
+        const removals = (await zk.run('show', run)).out.match(/kubectl .* rm -r .*/g) ?? [];
+        expect(removals).toHaveLength(3);
+        const kept = () => zk.inPod('zk-1', 'ls /data/zookeeper/succession-backup');
+        expect(await kept()).toContain(run);
+        await lab().admin(['env', `KUBECONFIG=${zk.kubeconfig}`, 'sh', '-ec', removals.join('\n')]);
+        expect(await kept()).not.toContain(run);
+        expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
+      },
+    );
 
     test.for(cases(['OrderedReady'], ['Parallel']))('with kill -9: %s', sweep, async (policy) => {
       const zk = await install(`killed-${policy.toLowerCase()}`, { podManagementPolicy: policy });

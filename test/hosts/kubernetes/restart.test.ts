@@ -7,7 +7,7 @@ import {
   expectStatus,
   installRelease,
   labOfFile,
-  shortCache,
+  quickOptions,
   soon,
   switchContext,
 } from '../../support/kubernetes-release.js';
@@ -115,7 +115,7 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
         before[pod] === uid ? [] : [pod],
       );
       expect(crashed).toHaveLength(1);
-      await zk.helm({ javaOptions: `${shortCache} -Xss512k` });
+      await zk.helm({ javaOptions: `${quickOptions} -Xss512k` });
       const resumed = expectStatus(await zk.run('resume'), 0);
       expect(resumed.includes('are not kept before its start'), resumed).toBe(rights === 'restart');
       if (rights === 'rebuild')

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createNode, deleteNode, readNode } from '../../../src/clients/zookeeper/client.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
-import { sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 import { sshdMissing, testSshd } from '../../support/zookeeper/ssh-server.js';
@@ -57,7 +56,6 @@ test('a folder of the operator restores an ensemble that has lost every disk', a
 
 test.skipIf(sshdMissing !== null)(
   'over SSH, with separate log folders and a last transaction of 900 kB',
-  sweep,
   async () => {
     const lab = await losingLab(members, ['zk4', 'zk5']);
     const { cluster, clusterFile, hosts } = lab.lab;

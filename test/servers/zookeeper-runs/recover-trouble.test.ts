@@ -106,7 +106,7 @@ test('a second operator is refused, and can take over a dead recovery, which the
   await lab.expectNodes(after, '/after', 1);
 });
 
-test('a new host with data is refused, and a failed start leads on with resume', sweep, async () => {
+test('a new host with data is refused, and a failed start leads on with resume', async () => {
   const lab = await withTwoLost();
   const leftover = join(lab.dataOf('zk4'), 'version-2');
   mkdirSync(leftover);

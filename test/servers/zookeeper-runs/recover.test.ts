@@ -52,7 +52,7 @@ test('the survivor’s data reach two new hosts, after refusals and a kill -9', 
   expect(await lab.namesOn('zk3', '/succession')).not.toContain('lock');
 });
 
-test('it survives kill -9 after the copy, and at its end', sweep, async () => {
+test('it survives kill -9 after the copy, and at its end', long, async () => {
   const lab = await losingLab(members, ['zk4', 'zk5']);
   await lab.write('zk3', '/before', 100);
   await lab.order('kill', 'zk1', 'zk2');
@@ -121,7 +121,7 @@ test('without replacements the survivor serves alone, and can grow again', long,
   await lab.expectNodes(after, '/before', 100);
 });
 
-test('a rehearsal recovers a lab, from options and from the plan of a dry run', sweep, async () => {
+test('a rehearsal recovers a lab, from options and from the plan of a dry run', long, async () => {
   const lab = await losingLab(members, ['zk4', 'zk5']);
   await lab.write('zk3', '/before', 1);
   await lab.order('kill', 'zk1', 'zk2');

@@ -11,7 +11,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { sortedEnsemble } from '../../../src/model/ensemble.js';
 import { begin, run } from '../../support/commands/command.js';
-import { cases } from '../../support/all-cases.js';
+import { cases, sweepSeed } from '../../support/all-cases.js';
 
 const execute = promisify(execFile);
 let home: string;

@@ -15,7 +15,6 @@ import { type ClientReach, serverReach } from '../../../src/clients/zookeeper/ac
 import { createNode } from '../../../src/clients/zookeeper/client.js';
 import { withConnection } from '../../../src/clients/zookeeper/connection.js';
 import { encodeInt, encodeText } from '../../../src/clients/zookeeper/jute.js';
-import { sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { holderOf } from '../../support/zookeeper/lock-holder.js';
@@ -118,7 +117,7 @@ test('without these credentials, a node that the operator has made is enough', a
   await lock.disconnect();
 });
 
-test('a member is replaced, and no write is lost', sweep, async () => {
+test('a member is replaced, and no write is lost', async () => {
   const end = await run(lab.home, ...(await lab.plan('--replace', `10.0.0.2=${newMember}`)), '-o', 'json');
   expect(end.status, end.err).toBe(0);
   expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });

@@ -3,7 +3,7 @@
 
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
-import { allCases, sweepSeed } from '../../support/all-cases.js';
+import { isSweep, sweepSeed } from '../../support/all-cases.js';
 import { balancedSamples, compareModels, disagreements, type Comparison } from './compare-models.js';
 import { promelaOf } from './promela.js';
 import { readVerdict, runSpin, spinRules } from './run-spin.js';
@@ -11,8 +11,8 @@ import { readVerdict, runSpin, spinRules } from './run-spin.js';
 /** Another sample: `SUCCESSION_SWEEP=7 npx vitest run test/shell/spin`. */
 const seed = sweepSeed ?? 20;
 /** gcc compiles each script for half a second. */
-const howMany = allCases ? 220 : 80;
-const unsafeOnes = allCases ? 100 : 36;
+const howMany = isSweep ? 220 : 80;
+const unsafeOnes = isSweep ? 100 : 36;
 
 const compared = compareModels(balancedSamples(seed, howMany - unsafeOnes, unsafeOnes));
 compared.catch(() => undefined);

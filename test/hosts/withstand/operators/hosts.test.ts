@@ -13,12 +13,12 @@ const late = { holder: 'paused until the end', record: 'step-intent stop', way: 
 const early = { holder: 'paused for one action', way: 'resume' } as const;
 
 const fixed: Readonly<Record<string, Takeover>> = {
-  'rivals are refused, and a holder that returns stops no member': {
-    ...late,
-    place: 'a copied folder',
-    hasRivals: true,
-  },
   ...(isSweep && {
+    'rivals are refused, and a holder that returns stops no member': {
+      ...late,
+      place: 'a copied folder',
+      hasRivals: true,
+    },
     'a holder that returns after minutes starts no second server with an id': {
       ...late,
       place: 'another machine with a second mount',
