@@ -78,7 +78,7 @@ describe.skipIf(lacking !== null)(`on a real host${lacking === null ? '' : ` (${
 
   const serves = `until bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181' 2>/dev/null; do sleep 0.2; done`;
   const kill =
-    'kill -9 $(pgrep -f "[Q]uorumPeerMain"); while pgrep -f "[Q]uorumPeerMain"; do sleep 0.1; done';
+    'kill -9 $(pgrep -f "[Q]uorumPeerMain"); while pgrep -f "[Q]uorumPeerMain" >/dev/null; do sleep 0.1; done';
 
   test('a unit that systemd made from a script starts again after a crash', async () => {
     const { start, stop, running } = await commandsAfter(
