@@ -4,9 +4,12 @@
 import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { serverReach } from '../../../src/clients/zookeeper/access.js';
+import { makeNode } from '../../../src/clients/zookeeper/client.js';
+import { withConnection } from '../../../src/clients/zookeeper/connection.js';
 import { orderServer } from '../../../src/lab/processes/lab.js';
 import { type ClusterStatus, statusSchema } from '../../../src/output/status/status-schema.js';
-import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
+import { clientReach, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { sweep } from '../../support/all-cases.js';
 import { type CommandEnd, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
@@ -94,6 +97,7 @@ test(
 );
 
 test('two lost disks: status names the empty folders and the recovery, and runs calls it one', async () => {
+  await withConnection(serverReach(clientReach(lab.lab.cluster), zk3), (zk) => makeNode(zk, '/survives'));
   await Promise.all([zk1, zk2].map((address) => orderServer(lab.lab.directory, 'wipe', address)));
   await expect.poll(status, { timeout: 30_000 }).toMatchObject({ writes: 'no', leader: null });
   const lost = await status();

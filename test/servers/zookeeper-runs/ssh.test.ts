@@ -22,9 +22,17 @@ if (sshdMissing !== null) test.skip(`a run over SSH (${sshdMissing})`, () => und
 describe.skipIf(sshdMissing !== null)('a run over SSH', () => {
   let lab: TestLab;
   let sshd: TestSshd;
+  let clusterFile: string;
   beforeAll(async () => {
     lab = await testLab(['10.0.0.1', '10.0.0.2', '10.0.0.3'], ['10.0.0.25'], null, 200);
     sshd = await testSshd(lab.lab.hosts.map((host) => host.standIn));
+    const { home } = lab;
+    const { commands, ...cluster } = lab.lab.cluster;
+    // Every stop waits until the test releases it.
+    const stop = `${commands.stop} && if [ -e ${home}/hold ]; then ${waiting(home)}; fi`;
+    clusterFile = join(home, 'over-ssh.yaml');
+    const access = { transport: 'ssh', ssh: { configFile: sshd.configFile, sudo: 'none' } } as const;
+    writeFileSync(clusterFile, renderClusterFile({ ...cluster, ...access, commands: { ...commands, stop } }));
   });
   afterAll(async () => {
     await sshd.end();
@@ -48,13 +56,6 @@ describe.skipIf(sshdMissing !== null)('a run over SSH', () => {
 
   test('completes although all connections are cut in the middle of a step', sweep, async () => {
     const { home } = lab;
-    const { commands, ...cluster } = lab.lab.cluster;
-    // Every stop waits until the test releases it.
-    const stop = `${commands.stop} && if [ -e ${home}/hold ]; then ${waiting(home)}; fi`;
-    const clusterFile = join(home, 'over-ssh.yaml');
-    const access = { transport: 'ssh', ssh: { configFile: sshd.configFile, sudo: 'none' } } as const;
-    writeFileSync(clusterFile, renderClusterFile({ ...cluster, ...access, commands: { ...commands, stop } }));
-
     const plan = await run(
       home,
       'plan',
@@ -86,7 +87,7 @@ describe.skipIf(sshdMissing !== null)('a run over SSH', () => {
     const { home } = lab;
     const log = join(home, 'calls');
     const command = `echo {address} >>${log}; ${waiting(home)}`;
-    const change = ['--restart', '--while-stopped', command, '--cluster', join(home, 'over-ssh.yaml')];
+    const change = ['--restart', '--while-stopped', command, '--cluster', clusterFile];
     const end = await applyWithCut(...change);
     expect(JSON.parse(end.out)).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
     const calls = (await readFile(log, 'utf8')).trim().split('\n');
