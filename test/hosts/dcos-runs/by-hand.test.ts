@@ -1,12 +1,13 @@
 // An operator follows `plan --by-hand`: each command of its Markdown runs as printed, as the user `core`, and each check must
 // print what the checklist says. The plan knows only addresses and the version.
-// @module-tag sweep
+// @module-tag long
 
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { quote } from '../../../src/remote/quote.js';
 import { onHost } from '../../../tools/dcos-lab/lab/lab-process.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { innerProcess, startLabCommand } from '../../support/dcos-lab/hosts-lab.js';
@@ -127,9 +128,9 @@ describe.skipIf(whyNoHosts() !== null)('the jobs of the runbook, by the checklis
 
   test('three masters become five', () => change(three, five));
 
-  test('one of five is replaced', () => change(five, replaced));
+  test('one of five is replaced', sweep, () => change(five, replaced));
 
-  test('a master that has lost its power is replaced', async () => {
+  test('a master that has lost its power is replaced', sweep, async () => {
     const lost = '172.31.27.57';
     await lab.order('kill', lost);
     await change(replaced, replaced.with(1, spares[1]), [lost]);

@@ -71,7 +71,7 @@ describe.skipIf(lacking !== null)('three masters of DC/OS 1.9.10', () => {
     await quorumRaisedFirst(masters, last);
   });
 
-  test('back to three', sweep, async () => {
+  test('back to three', async () => {
     await apply('5 to 3', ...last.flatMap((address) => ['--remove', address]));
     await settledOn(masters);
   });

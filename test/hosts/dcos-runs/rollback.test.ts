@@ -1,9 +1,10 @@
 // A replacement on DC/OS is rolled back after the first update. The masters are as before, and no write is lost.
-// @module-tag sweep
+// @module-tag long
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { sweep } from '../../support/all-cases.js';
 import type { RunningCommand } from '../../support/commands/command.js';
 import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { innerProcess } from '../../support/dcos-lab/hosts-lab.js';
@@ -94,12 +95,16 @@ describe.skipIf(lacking !== null)('a replacement on DC/OS 1.9.10 is rolled back'
     await rollBack('rolled back after a pause', newMembers[0], 1);
   });
 
-  test('kill -9 during the last update, after the new member has joined, and it is rolled back', async () => {
-    const command = await replaceUntilUpgrade(newMembers[1], masters[0]);
-    process.kill(innerProcess(command), 'SIGKILL');
-    await command.end;
-    // The generator is broken now. The existing script for the way back is still served.
-    await lab.on(bootstrap, 'echo exit 1 > /root/dcos/dcos_generate_config.ee.sh');
-    await rollBack('rolled back after a kill in the last upgrade', newMembers[1], 0);
-  });
+  test(
+    'kill -9 during the last update, after the new member has joined, and it is rolled back',
+    sweep,
+    async () => {
+      const command = await replaceUntilUpgrade(newMembers[1], masters[0]);
+      process.kill(innerProcess(command), 'SIGKILL');
+      await command.end;
+      // The generator is broken now. The existing script for the way back is still served.
+      await lab.on(bootstrap, 'echo exit 1 > /root/dcos/dcos_generate_config.ee.sh');
+      await rollBack('rolled back after a kill in the last upgrade', newMembers[1], 0);
+    },
+  );
 });

@@ -3,7 +3,6 @@
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { sweep } from '../../support/all-cases.js';
 import { offeredIn } from '../../support/commands/offered.js';
 import { waitServing } from '../../support/existing-ensembles/ensemble.js';
 import {
@@ -36,33 +35,29 @@ fallocate --keep-size --length 100G "$log"; df --output=avail . | tail -n 1`;
     expect(await zk.status()).toMatchObject({ failureTolerance: 1 });
   });
 
-  test(
-    'keeps the only copy in a container, and the printed commands bring it back and free its space',
-    sweep,
-    async () => {
-      await zk.start('docker');
-      expect(await zk.init()).toMatchObject({ status: 0 });
-      const holders = async (): Promise<number> =>
-        (await zk.onEach(members, `grep -ls /judge- ${files('version-2/*')} || true`)).filter(
-          (found) => found !== '',
-        ).length;
-      expect(await zk.canWrite(30)).toBe(true);
-      await expect.poll(holders, { timeout: 30_000 }).toBe(3);
-      await zk.onEach(members, 'docker stop zookeeper');
-      await zk.onEach(['zk2', 'zk3'], `rm ${files('version-2/*')}; docker start zookeeper; ${waitServing()}`);
+  test('keeps the only copy in a container, and the printed commands bring it back and free its space', async () => {
+    await zk.start('docker');
+    expect(await zk.init()).toMatchObject({ status: 0 });
+    const holders = async (): Promise<number> =>
+      (await zk.onEach(members, `grep -ls /judge- ${files('version-2/*')} || true`)).filter(
+        (found) => found !== '',
+      ).length;
+    expect(await zk.canWrite(30)).toBe(true);
+    await expect.poll(holders, { timeout: 30_000 }).toBe(3);
+    await zk.onEach(members, 'docker stop zookeeper');
+    await zk.onEach(['zk2', 'zk3'], `rm ${files('version-2/*')}; docker start zookeeper; ${waitServing()}`);
 
-      const rebuild = ['--rebuild', 'zk1', '--yes', '--confirm', 'test'];
-      expect(await zk.cli('apply', ...rebuild)).toMatchObject({ status: 5 });
-      const { status, out, err } = await zk.cli('apply', ...rebuild, '--give-up-disk', 'zk1');
-      expect([status, await holders()], err).toEqual([0, 0]);
-      const restored = await zk.hosts.cli(
-        ...offeredIn(out, 'recover --from-backup disk-'),
-        '--confirm',
-        'test',
-      );
-      expect([restored.status, await holders()], restored.err).toEqual([0, 3]);
-      await zk.hosts.on('zk1', /rm -r .*/.exec(out)?.[0] ?? 'false');
-      expect(await zk.hosts.on('zk1', `ls ${files('succession-backup')}`)).not.toContain('disk-');
-    },
-  );
+    const rebuild = ['--rebuild', 'zk1', '--yes', '--confirm', 'test'];
+    expect(await zk.cli('apply', ...rebuild)).toMatchObject({ status: 5 });
+    const { status, out, err } = await zk.cli('apply', ...rebuild, '--give-up-disk', 'zk1');
+    expect([status, await holders()], err).toEqual([0, 0]);
+    const restored = await zk.hosts.cli(
+      ...offeredIn(out, 'recover --from-backup disk-'),
+      '--confirm',
+      'test',
+    );
+    expect([restored.status, await holders()], restored.err).toEqual([0, 3]);
+    await zk.hosts.on('zk1', /rm -r .*/.exec(out)?.[0] ?? 'false');
+    expect(await zk.hosts.on('zk1', `ls ${files('succession-backup')}`)).not.toContain('disk-');
+  });
 });

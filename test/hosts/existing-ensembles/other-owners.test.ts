@@ -146,12 +146,9 @@ printf '%s\\n' ${exhibitorSettings.join(' ')} >/etc/exhibitor/exhibitor.properti
     );
   });
 
-  test(
-    'Cloudera Manager: a setting is refused, and a restart uses the supervisorctl beside its supervisord',
-    sweep,
-    async () => {
-      const folder = '/run/cloudera-scm-agent/process/61-zookeeper-server';
-      await startWith(`${unpack(supervisor)}
+  test('Cloudera Manager: a setting is refused, and a restart uses the supervisorctl beside its supervisord', async () => {
+    const folder = '/run/cloudera-scm-agent/process/61-zookeeper-server';
+    await startWith(`${unpack(supervisor)}
 mkdir -p ${folder} /opt/cloudera/bin; mv /usr/bin/supervisor* /opt/cloudera/bin; mv ${configurationPath} ${folder}
 cat >/run/cloudera-scm-agent/supervisord.conf <<'END'
 [supervisord]
@@ -167,13 +164,12 @@ user=zookeeper
 command=${javaCommand} ${mainClass} ${folder}/zoo.cfg
 END
 systemd-run --quiet --unit test-supervisor /opt/cloudera/bin/supervisord -n -c /run/cloudera-scm-agent/supervisord.conf`);
-      const init = await zk.init();
-      expect(init.out + init.err).toContain('Cloudera Manager manages');
-      await isRefused(/settings in Cloudera Manager/, '--restart', '--set', 'maxClientCnxns=200', '--yes');
-      const end = await zk.cli('apply', '--restart', 'zk1', '--yes', '--no-backup');
-      expect(end.status, end.err).toBe(0);
-    },
-  );
+    const init = await zk.init();
+    expect(init.out + init.err).toContain('Cloudera Manager manages');
+    await isRefused(/settings in Cloudera Manager/, '--restart', '--set', 'maxClientCnxns=200', '--yes');
+    const end = await zk.cli('apply', '--restart', 'zk1', '--yes', '--no-backup');
+    expect(end.status, end.err).toBe(0);
+  });
 
   test('a program that embeds the server is named', async () => {
     await startWith(`mkdir -p /opt/nifi/conf; cd /opt/nifi; mv ${configurationPath} conf/ensemble.properties

@@ -1,5 +1,5 @@
 // Recovers ensembles that `succession` did not create, on real hosts: two of three machines lose their power for good.
-// @module-tag sweep
+// @module-tag long
 
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,15 +14,16 @@ import { jarsOf, startEnsemble } from '../../support/existing-ensembles/ensemble
 import { secure } from '../../support/existing-ensembles/security.js';
 import { services } from '../../support/existing-ensembles/service-managers.js';
 import { finishedReport } from '../../support/zookeeper/lost-quorum.js';
+import { cases } from '../../support/all-cases.js';
 
 const lacking = whyNoHosts();
 const hosts = ['10.77.0.11', '10.77.0.12', '10.77.0.13', '10.77.0.14', '10.77.0.15'] as const;
 const [first, second, survivor, fourth, fifth] = hosts;
 
-const combinations: readonly Combination[] = [
-  { manager: 'docker', version: '3.9', security: 'plain' },
-  { manager: 'systemd', version: '3.8', security: 'plain' },
-];
+const combinations: readonly Combination[] = cases(
+  [{ manager: 'docker', version: '3.9', security: 'plain' }],
+  [{ manager: 'systemd', version: '3.8', security: 'plain' }],
+);
 
 describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${lacking.reason})`}`, () => {
   test.each(combinations)('$manager, ZooKeeper $version', async (combination) => {

@@ -123,7 +123,7 @@ describe('further cases', long, () => {
     expect(configurationOf(zk1)).not.toContain('localhost');
   });
 
-  test('it survives kill -9', sweep, async () => {
+  test('it survives kill -9', async () => {
     await startStandalone(null);
     const { end, records } = await runKilled(lab.home, grow(), {
       chosen: ['step-acted update', 'step-acted install', 'run-finished'],

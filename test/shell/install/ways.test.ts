@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
-import { long } from '../../support/all-cases.js';
+import { long, cases } from '../../support/all-cases.js';
 import { commitAll, copyCheckout, git } from '../../support/checkout-copy.js';
 import { userEnvironment } from '../../support/user-shell.js';
 
@@ -82,7 +82,7 @@ describe('the command of the README', { timeout: limitMs }, () => {
     expectToInstall(user);
   });
 
-  test.each(['10.9.11', '11.19.1'])('installs and updates with npm %s', long, (version) => {
+  test.each(cases(['10.9.11'], ['11.19.1']))('installs and updates with npm %s', long, (version) => {
     const user = userWith(`npm@${version}`);
     expect(user.types('npm --version').stdout).toBe(`${version}\n`);
     expectToInstall(user);
@@ -102,10 +102,12 @@ describe('the command of the README', { timeout: limitMs }, () => {
   });
 });
 
-describe.each([
-  { npm: 'the npm of this machine', newUser: () => userWith() },
-  { npm: 'npm 12', newUser: userOfNpm12 },
-])('with $npm, a user can', { ...long, timeout: limitMs }, ({ newUser }) => {
+describe.each(
+  cases(
+    [{ npm: 'npm 12', newUser: userOfNpm12 }],
+    [{ npm: 'the npm of this machine', newUser: () => userWith() }],
+  ),
+)('with $npm, a user can', { ...long, timeout: limitMs }, ({ newUser }) => {
   test('try it', () => {
     const user = newUser();
     const npx = wayTo('try it').replace(' --help', '').replace('npx', 'npx --yes');
