@@ -38,7 +38,7 @@ const waiting = {
   sequence: { groupOrder: 1 },
 };
 
-/** Each backup reads the zeros at the end of a log, by default 64 MB. Only the tier `servers` has 1 MB. */
+/** Each backup reads the zeros at the end of a log, by default 64 MB. The tier `servers` has 1 MB. */
 const smallLogs = { JAVA_TOOL_OPTIONS: '-Dzookeeper.preAllocSize=1024' };
 
 export default defineConfig({

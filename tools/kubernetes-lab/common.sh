@@ -7,7 +7,7 @@ NODE_IP=10.77.0.1 # exists only in the cluster's own network namespace
 LAPTOP_IP=10.77.3.2
 export PATH=$KUBE_WORK/tools/bin:$KUBE_WORK/debian/usr/bin:$KUBE_WORK/debian/usr/sbin:$PATH
 export KUBECONFIG=$STATE/kubeconfig KUBECACHEDIR=$STATE/cache
-# With fewer garbage collections, the start of kubectl takes about a quarter less processor time.
+# With fewer garbage collections, the start of kubectl takes less processor time.
 export GOGC=400
 export HELM_CACHE_HOME=$STATE/helm HELM_CONFIG_HOME=$STATE/helm HELM_DATA_HOME=$STATE/helm
 

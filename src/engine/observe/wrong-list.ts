@@ -111,7 +111,10 @@ function hasAllFollowers({ address, lists }: StartedServer, services: Services):
   return (otherLeader(address, services)?.syncedFollowers ?? -1) - observers >= voters - 1;
 }
 
-/** A new member beside the whole former ensemble: the followers that the leader counts are those of that ensemble. */
+/**
+ * Whether this is a new member, and all former members still serve. Example: zk4 replaces zk2. While zk1, zk2 and zk3 serve,
+ * the leader has two followers without zk4. So that count does not show that zk4 follows.
+ */
 function isBeforeItsJoin(
   { address, lists: [before = [], after = []] }: StartedServer,
   services: Services,

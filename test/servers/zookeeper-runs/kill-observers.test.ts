@@ -3,7 +3,6 @@
 
 import { afterEach, expect, test } from 'vitest';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
-import { cases, isSweep } from '../../support/all-cases.js';
 import { beginKilled, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { rolesIn } from '../../support/zookeeper/observer.js';
@@ -53,16 +52,14 @@ function changesBy(method: 'restart' | 'reconfigure'): readonly Change[] {
   ];
 }
 
-test.each(cases(['restart'], ['reconfigure']))(
+test.each(['restart', 'reconfigure'] as const)(
   'by %s, observers are changed although the run dies',
   async (method) => {
     const observers = [{ id: 4, address: first }];
     const reconfig = method === 'reconfigure';
     lab = await testLab(members, [first, second], null, 300, { observers, reconfig, idPolicy: 'explicit' });
     expect(await waitServing(lab.lab.cluster, [first])).toEqual([]);
-    // Outside sweeps: a resumed promotion, then a demotion that is rolled back and one that is resumed.
-    const changes = isSweep ? changesBy(method) : changesBy(method).slice(1, 4);
-    for (const { options, dies, by, after } of changes) {
+    for (const { options, dies, by, after } of changesBy(method)) {
       const name = `${options.join(' ')}, ${by}`;
       const death = await beginKilled(lab.home, { begins: dies }, await lab.plan(...options)).end;
       expect(death.signal, `${name}: ${death.err}`).toBe('SIGKILL');
