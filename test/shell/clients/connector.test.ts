@@ -1,7 +1,8 @@
 // A server at its limit of connections closes each new one at once. What the client sees depends on the timing.
 
 import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { createInterface } from 'node:readline';
+import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
 import { directConnector, isAccepted } from '../../../src/clients/connector.js';
 
@@ -16,9 +17,12 @@ client.close()`;
 test.each(['ECONNRESET', 'EPIPE'])(
   'a connection that ends with %s before Node reports it was accepted',
   async (code) => {
-    const server = spawn('python3', ['-c', closingServer, code]);
+    const server = spawn('/usr/bin/python3', ['-I', '-c', closingServer, code]);
     onTestFinished(() => void server.kill());
-    const port = Number(String(await once(server.stdout, 'data')));
+    const errors = text(server.stderr);
+    const line = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
+    if (line.done === true) throw new Error(`The server has not started: ${await errors}`);
+    const port = Number(line.value);
     const link = directConnector.connect('127.0.0.1', port, { timeoutMs: 50_000 });
     await new Promise((resolve) => process.nextTick(resolve));
     // Blocks this process until the server has ended.
