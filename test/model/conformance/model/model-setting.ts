@@ -1,6 +1,7 @@
 // Successors of a state, by the proof's model of an ensemble.
 
 import { growSet, has, membersOf, type ServerSet } from '../../../../src/model/bit-set.js';
+import { at } from '../../../../src/model/invariant.js';
 import { stateWords } from '../../../../src/proof/explorer/state-store.js';
 import { decoded, type ModelEvent } from '../../../../src/proof/explorer/protocol-model.js';
 import { hasFalseStarts } from '../../../../src/proof/zookeeper/election/false-starts.js';
@@ -59,12 +60,14 @@ export function followersOf(setting: Setting, world: World): readonly World[] {
       .reduce((blank, { after }) => blank & after.blank, world.blank);
     return [
       ...emitted.flatMap((one) => {
-        if (one.event.kind === 'join' && side !== null) return joined(world, side, one);
+        if (one.event.kind === 'join' && side !== null)
+          return joined(world, side, 1 << one.event.server, one.after);
         // The searching servers are the same for both sides.
         if (one.event.kind !== 'elect' || index > 0) return [];
         return elected(setting, world, one).flatMap((won) => [
           won,
           ...falseStarts(setting, world, won, one.event, stillBlank),
+          ...lateVotes(setting, world, one),
         ]);
       }),
       ...(side === null || (side.group & setting.hung) === 0 ? [] : [withoutHung(setting, world, side)]),
@@ -162,19 +165,48 @@ function modelOf({ transition, topology, to, seeded }: Setting, step: UnderWay |
   return model;
 }
 
-function joined(world: World, side: Side, { event, after }: Emitted): readonly World[] {
+function joined(
+  world: World,
+  side: Side,
+  servers: ServerSet,
+  after: Side & Pick<World, 'blank'>,
+): readonly World[] {
   const disk = world.disks[side.leader] ?? emptyDisk;
   // A server that has seen a later epoch refuses this leader permanently (`Learner.registerWithLeader`).
-  if ((world.disks[event.server] ?? emptyDisk).epoch > disk.epoch) return [];
-  const bit = 1 << event.server;
-  const gains = (world.complete & (1 << side.leader)) !== 0 ? bit : 0;
+  if (world.disks.some(({ epoch }, server) => has(servers, server) && epoch > disk.epoch)) return [];
+  const gains = has(world.complete, side.leader) ? servers : 0;
   const next = {
     ...world,
     blank: after.blank,
-    complete: (world.complete & ~bit) | gains,
-    disks: world.disks.map((one, server) => (server === event.server ? disk : one)),
+    complete: (world.complete & ~servers) | gains,
+    disks: world.disks.map((one, server) => (has(servers, server) ? disk : one)),
   };
   return [withSide(next, side, after)];
+}
+
+/**
+ * Servers that could elect a second leader agree on the first one, because one of them gets a late vote for it (M.9). The
+ * proof needs no such event: it has refused the plan already, for the second leader.
+ */
+function lateVotes(
+  { topology, to }: Setting,
+  world: World,
+  { event, after, broken }: Emitted,
+): readonly World[] {
+  if (broken !== 'split-brain') return [];
+  const { finds } = hearingAt(topology, to);
+  const { servers, voters } = event;
+  return world.sides
+    .filter(({ group }) => membersOf(group).some((sender) => (at(finds, sender) & voters) !== 0))
+    .filter(({ leader }) => membersOf(servers).every((server) => has(at(finds, server), leader)))
+    .flatMap((side) =>
+      joined(world, side, servers, {
+        ...side,
+        group: side.group | servers,
+        holders: side.holders | servers,
+        blank: after.blank,
+      }),
+    );
 }
 
 function elected(setting: Setting, world: World, { event, after, broken }: Emitted): readonly World[] {
@@ -248,7 +280,7 @@ function withoutHung(setting: Setting, world: World, side: Side): World {
   );
 }
 
-function withSide(world: World, side: Side, after: Readonly<EnsembleState>): World {
+function withSide(world: World, side: Side, after: Side): World {
   const others = world.sides.filter((one) => one !== side);
   const { leader, group, holders, holdersList } = after;
   const sides = leader < 0 ? others : [...others, { leader, group, holders, holdersList }];

@@ -115,6 +115,8 @@ const stayingExpansion: readonly Scenario[] = [
     name: 'staying-leader-first-long-node-time',
     about: 'the same, the leader down until the others have settled',
     leader: 3,
+    // No split if the last proposal of C has reached only A or B (M.9).
+    race: true,
     events: steps('install D', 'install E', 'stop C', 'update C', 'update A', 'update B'),
   },
   {
@@ -212,3 +214,12 @@ const reduction: readonly Scenario[] = [
 
 /** Changes of the size, without faults. */
 export const resizings: readonly Scenario[] = [...shiftingExpansion, ...stayingExpansion, ...reduction];
+
+export const lateVotes: Scenario = {
+  ...staying,
+  name: 'staying-late-votes',
+  about: 'a follower misses writes and an election, and returns with the new list to both new members',
+  leader: 2,
+  race: true,
+  events: steps('stop C', 'restart A', 'install D + install E', 'update C'),
+};
