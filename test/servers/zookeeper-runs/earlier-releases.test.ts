@@ -133,8 +133,7 @@ describe.each(releases.filter((release) => allCases || release === firstRelease)
 const recoveries = samplesIn('runs').filter(
   ([release, name]) =>
     name.startsWith('recovery-') &&
-    (allCases || release === 'ba62f26e') &&
-    (isSweep || !name.startsWith('recovery-copied')),
+    (allCases || (release === 'ba62f26e' && !name.startsWith('recovery-copied'))),
 );
 
 test.each(recoveries)(

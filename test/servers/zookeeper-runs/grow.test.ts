@@ -30,11 +30,11 @@ async function restartWith(settings: string): Promise<void> {
 
 test.each(
   cases(
-    [{ version: '3.9.5', standalone: false }],
     [
+      { version: '3.9.5', standalone: false },
       { version: '3.8', standalone: true },
-      { version: '3.5.9', standalone: false },
     ],
+    [{ version: '3.5.9', standalone: false }],
   ),
 )('$version, standaloneEnabled=$standalone: no write is lost', async ({ version, standalone }) => {
   const ensemble = [{ id: 3, address: first }];
