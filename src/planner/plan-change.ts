@@ -48,7 +48,6 @@ import { traitsOf } from './platform-traits.js';
 import { chartFinding, resizeObstacles, resizeStages } from './route/resize-stages.js';
 import { rebootStages } from './route/reboot-stages.js';
 import { restartStages, upgradeRounds } from './route/restart-stages.js';
-import { areSecurityRounds } from './route/setting-rounds.js';
 import { searchRoute } from './route/search.js';
 import { seedFindings, seedObstacle } from './findings/seed-findings.js';
 import { pairFindings } from './findings/pair-findings.js';
@@ -56,11 +55,10 @@ import { stepFindings } from './findings/step-findings.js';
 import { newerReleaseFindings, upgradeFindings, upgradeObstacles } from './findings/upgrade-findings.js';
 import { membershipChange } from './route/transition.js';
 import { unreachableFindings } from './route/unreachable.js';
-import { addedRestartFindings, hasRepairStage, withAddedRestarts } from './route/add-restarts.js';
-import { beginsReconfiguration, movesIn, restartFactsOf } from './work/stage-work.js';
+import { addedRestartFindings, withAddedRestarts } from './route/add-restarts.js';
 import { moveStages } from './route/move-stages.js';
 import { avoidableElectionFindings, moveFindings, moveObstacles } from './findings/move-findings.js';
-import { isByTemplate } from './stage-state.js';
+import { withSchema } from './formats.js';
 import { hasOwnClients } from './known-members.js';
 import { refusalOfChange } from './refused-work.js';
 
@@ -342,27 +340,6 @@ function unscheduledFinding(request: PlanRequest, { transition, number, refuted 
   };
 }
 
-/** The oldest version of the format in which no earlier release can misread the plan. */
-function schemaFor(
-  { halfDone, zookeeper, platform, gone = [] }: PlanRequest,
-  stages: readonly Stage[],
-): Plan['schema'] {
-  if (stages.some((stage) => isByTemplate(platform, stage))) return 'succession.plan/8';
-  const { planSchema } = traitsOf(platform);
-  if (planSchema !== undefined) return planSchema;
-  if (movesIn(stages).length > 0 || stages.some(beginsReconfiguration)) return 'succession.plan/6';
-  if (hasRepairStage({ zookeeper, gone, stages })) return 'succession.plan/5';
-  const format = stages
-    .map((stage) => restartFactsOf(stage).format)
-    .toSorted()
-    .at(-1);
-  if (format !== undefined && format !== 'succession.plan/1') return format;
-  // An earlier release would restart the servers without a check of their certificates and logins.
-  if (areSecurityRounds(stages)) return 'succession.plan/3';
-  // An earlier release would run such a plan as if all members had the list `from`.
-  return halfDone === undefined ? 'succession.plan/1' : 'succession.plan/2';
-}
-
 function planOf(
   request: PlanRequest,
   { target, observers }: Goal,
@@ -373,8 +350,7 @@ function planOf(
 ): Plan {
   const { observers: before = [] } = request;
   const setting = settingOf(request);
-  return {
-    schema: schemaFor(request, stages),
+  return withSchema({
     createdBy: request.createdBy,
     cluster: request.cluster,
     platform: request.platform,
@@ -396,5 +372,5 @@ function planOf(
     expected: expectedFor(request, stages),
     alternatives,
     findings,
-  };
+  });
 }

@@ -134,8 +134,6 @@ export interface PlatformTraits {
   readonly refusals?: Partial<Readonly<Record<RefusableWork, Pick<Fault, 'message' | 'remedy'>>>>;
   /** Without the capability `recovery`: why, and the page that says what to do after a lost quorum. */
   readonly lostQuorum?: { readonly reason: string; readonly page: string };
-  /** Set if no release that reads only older formats knows the platform. */
-  readonly planSchema?: 'succession.plan/7';
   /** How long a step takes with its gate, in ms, if no earlier run measured it. */
   readonly stepMs: Readonly<Record<StepKind, number>>;
   /** How much longer a gate takes after an election, in ms. Absent: it is small beside `stepMs`. */

@@ -3,7 +3,7 @@
 import { missingFrom } from '../../model/change.js';
 import { type Address, type Ensemble, idOf } from '../../model/ensemble.js';
 import type { Plan } from '../plan.js';
-import { traitsOf } from '../platform-traits.js';
+import { withSchema } from '../formats.js';
 import { stageOf, workOf } from '../work/stage-work.js';
 import type { Recovery } from './recovery.js';
 
@@ -56,13 +56,7 @@ export function recoveryPlan({ recovery, observers, from, to, ...about }: Recove
     reason: 'All servers stop. Each gets the same data, a much higher epoch and the new server list.',
     steps: [],
   } as const;
-  // 0.2.0 would take a damaged source for a whole one.
-  const hasDamage = [recovery.source.integrity, ...recovery.disks].some((one) => one?.kind === 'damaged');
-  return {
-    schema:
-      recovery.source.before === undefined
-        ? recoverySchemaFor(about.platform, hasDamage)
-        : 'succession.plan/9',
+  return withSchema({
     ...about,
     consents: { allowRebuild: true, allowOutage: true, allowRenumber: false },
     leader: recovery.leaders[0]?.host ?? null,
@@ -76,16 +70,10 @@ export function recoveryPlan({ recovery, observers, from, to, ...about }: Recove
     expected: { elections: 1, unavailableMs: 0, measuredStages: 0, rebuiltHosts: 0, configurationRounds: 1 },
     alternatives: [],
     findings: [],
-  };
+  });
 }
 
 /** What the plan recovers. Null for every other plan. */
 export function recoveryOf({ stages }: Pick<Plan, 'stages'>): Recovery | null {
   return stages.map(workOf).find((work) => work.kind === 'recovery')?.recovery ?? null;
-}
-
-/** A release that reads only the version 7 has no tasks for a recovery on Kubernetes, and would leave the pods stopped. */
-function recoverySchemaFor(platform: string, hasDamage: boolean): Plan['schema'] {
-  if (traitsOf(platform).planSchema !== undefined) return 'succession.plan/8';
-  return hasDamage ? 'succession.plan/4' : 'succession.plan/2';
 }

@@ -5,10 +5,10 @@ import { isIpAddress } from '../../model/address.js';
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import { resolvesNamesAgain } from '../../model/family.js';
 import { formatList } from '../../model/wording.js';
-import type { Finding, Plan, Stage } from '../plan.js';
+import type { Finding, Stage } from '../plan.js';
 import type { PlanRequest } from '../request.js';
 import { partsOf } from '../work/added-restarts.js';
-import { isByReconfiguration, plainRestarts, rollingWorkOf } from '../work/stage-work.js';
+import { plainRestarts } from '../work/stage-work.js';
 import { rollingTransition, type Transition } from './transition.js';
 
 type Installs = readonly Pick<Stage, 'fresh'>[];
@@ -62,23 +62,6 @@ export function withAddedRestarts(request: PlanRequest, route: readonly Transiti
     ...route,
     ...(last.length === 0 ? [] : [rollingTransition(end, plainRestarts(last))]),
   ];
-}
-
-/**
- * Whether added restarts need `succession.plan/5`. Earlier versions know them only before a change by restarts, for a `--gone`
- * member of a release that never resolves a name again.
- */
-export function hasRepairStage({
-  zookeeper,
-  gone,
-  stages,
-}: Pick<Plan, 'zookeeper' | 'gone' | 'stages'>): boolean {
-  const { before, change, after } = partsOf(stages);
-  const isKnown =
-    gone.length > 0 &&
-    !resolvesNamesAgain(zookeeper) &&
-    change.every((stage) => rollingWorkOf(stage) === null && !isByReconfiguration(stage));
-  return after.length > 0 || (before.length > 0 && !isKnown);
 }
 
 /** Why the members restart, or that they would have to. */

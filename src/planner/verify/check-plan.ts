@@ -23,7 +23,7 @@ import { formatList } from '../../model/wording.js';
 import type { Plan, Stage, StageKind, Step } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
 import { stagesOfChange } from '../work/added-restarts.js';
-import { hasRepairStage } from '../route/add-restarts.js';
+import { formatFaults } from '../formats.js';
 import { areSecurityRounds } from '../route/setting-rounds.js';
 import type { OptionalField } from '../work/stage-work.js';
 import { beginsReconfiguration } from '../work/stage-work.js';
@@ -44,16 +44,16 @@ export function checkPlan(plan: Plan): readonly string[] {
     ...unsupportedParts(plan),
     ...contradictionsIn(plan),
     ...halfDoneFaults(plan),
+    ...formatFaults(plan),
   ];
 }
 
 /** A plan for a half-done change has one stage, which restarts servers, and the state of each server of that stage. */
-export function halfDoneFaults({ schema, from, to, stages, halfDone }: Plan): readonly string[] {
+export function halfDoneFaults({ from, to, stages, halfDone }: Plan): readonly string[] {
   if (halfDone === undefined) return [];
   const [stage, ...others] = stages;
   const named = halfDone.map(({ address }) => address).toSorted();
   return [
-    ...(schema === 'succession.plan/2' ? [] : ['A plan with `halfDone` needs the schema succession.plan/2.']),
     ...(others.length === 0 && stage?.method !== 'reconfigure' && !sameEnsemble(from, to)
       ? []
       : ['A plan with `halfDone` has one stage, which changes the server list by restarts.']),
@@ -238,7 +238,7 @@ function* contradictionsIn(plan: Plan): Iterable<string> {
       ...restartFaults(plan, stage),
       ...admissionFaults(plan, stage),
       ...movingFaults(plan, stage),
-      ...reconfigurationFaults(plan, stage),
+      ...reconfigurationFaults(stage),
     ];
     for (const fault of faults) yield `Stage ${stage.number} has the kind \`${stage.kind}\`, but ${fault}.`;
   }
@@ -311,7 +311,7 @@ function stepFault(stage: Stage, { id, kind, host }: Step): string | null {
 }
 
 function* restartFaults(
-  { schema, platform, observers = noObservers, findings }: Plan,
+  { platform, observers = noObservers, findings }: Plan,
   stage: Stage,
 ): Iterable<string> {
   if (stage.kind !== 'restart') return;
@@ -322,7 +322,7 @@ function* restartFaults(
       yield `\`restarts\` names ${host}, which is neither a member nor an observer`;
     if (restarts.indexOf(host) < index) yield `\`restarts\` names ${host} twice`;
   }
-  yield* stage.reboot === undefined ? capabilityFaults(platform, stage) : rebootFaults(schema, stage);
+  yield* stage.reboot === undefined ? capabilityFaults(platform, stage) : rebootFaults(stage);
   if (newConfiguration === undefined) return;
   if (from.some(({ address }) => !restarts.includes(address)))
     yield 'it gives a new configuration to only some members';
@@ -341,25 +341,18 @@ function* capabilityFaults(platform: string, stage: Stage): Iterable<string> {
 }
 
 /** A platform that reboots can also run the operator's command before it. */
-function* rebootFaults(schema: Plan['schema'], stage: Stage): Iterable<string> {
-  if (!hasFormat3(schema)) yield 'it has `reboot`, which needs the schema succession.plan/3';
+function* rebootFaults(stage: Stage): Iterable<string> {
   for (const field of ['settings', 'upgrade', 'newConfiguration'] as const)
     if (stage[field] !== undefined) yield `it has both \`reboot\` and \`${field}\``;
 }
 
-/** Versions 5 and 6 only add stages. */
-function hasFormat3(schema: Plan['schema']): boolean {
-  return ['succession.plan/3', 'succession.plan/5', 'succession.plan/6'].includes(schema);
-}
-
-function* reconfigurationFaults({ schema }: Plan, stage: Stage): Iterable<string> {
+function* reconfigurationFaults(stage: Stage): Iterable<string> {
   if (!beginsReconfiguration(stage)) return;
-  if (schema !== 'succession.plan/6') yield 'reconfigEnabled=true needs the schema succession.plan/6';
   if (stage.from.some(({ address }) => stage.restarts?.includes(address) !== true))
     yield 'it turns reconfiguration on, and does not restart all members';
 }
 
-function* movingFaults({ schema, platform, stages }: Plan, stage: Stage): Iterable<string> {
+function* movingFaults({ platform, stages }: Plan, stage: Stage): Iterable<string> {
   const { kind, number, from, fresh, steps, move } = stage;
   if (kind !== 'move') return;
   if (move === undefined) {
@@ -368,7 +361,6 @@ function* movingFaults({ schema, platform, stages }: Plan, stage: Stage): Iterab
   }
   const { capabilities, title } = traitsOf(platform);
   if (!capabilities.moves) yield `a member of ${title} can't move`;
-  if (schema !== 'succession.plan/6') yield 'that needs the schema succession.plan/6';
   if (!fresh.includes(move.member) || move.from.host !== move.member)
     yield `\`fresh\` and \`move.from.host\` do not both name ${move.member}`;
   if (idOf(from, move.to.host) !== undefined || move.to.identity === move.from.identity)
@@ -423,17 +415,12 @@ function listWords(observers: Stage['from']): string {
   return observers.length === 0 ? '(none)' : describeEnsemble(observers);
 }
 
-function* wholePlanFaults(plan: Plan): Iterable<string> {
-  const { schema, stages, plannedTasks } = plan;
+function* wholePlanFaults({ stages, plannedTasks }: Plan): Iterable<string> {
   // The title of a plan names one restart, or one upgrade, and DC/OS chooses its tasks for the whole plan.
-  const canAddRestarts =
-    schema === 'succession.plan/5' || schema === 'succession.plan/6' || !hasRepairStage(plan);
-  const ofChange = canAddRestarts ? stagesOfChange(stages) : stages;
+  const ofChange = stagesOfChange(stages);
   const restart = ofChange.find((stage) => stage.kind === 'restart');
-  if (canAddRestarts && areSecurityRounds(stages)) {
-    if (!hasFormat3(schema))
-      yield 'Several stages that change TLS or SASL between the servers need the schema succession.plan/3.';
-  } else if (
+  if (
+    !areSecurityRounds(stages) &&
     restart !== undefined &&
     ofChange.length > 1 &&
     ofChange.some(({ upgrade }) => upgrade === undefined)

@@ -106,7 +106,10 @@ test.each<[string, Plan]>([
   ['rebuilds zk1', edited(observer, { observers: { from: observers, to: [], rebuilt: ['zk1'] } })],
   ['only a stage can have', { ...observer, observers: { from: observers, to: [], rebuilt: ['zk9'] } }],
   ['no other stage', followedBy(upgrade, replace)],
-  ['no other stage', followedBy(edited(restart, { settings: undefined }), restart)],
+  [
+    'an added stage of restarts needs the schema',
+    followedBy(edited(restart, { settings: undefined }), restart),
+  ],
   ['no stage changes the version', edited(upgrade, { upgrade: { from: '3.8.0', to: '3.8.0' } })],
   ['tasks for 0 stages', { ...replace, plannedTasks: { beforeRun: [], stages: [], afterRun: [] } }],
 ])('an edited plan is refused: %s', (fault, plan) => {

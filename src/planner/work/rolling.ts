@@ -2,7 +2,6 @@
 // its host away. A file that has its own answer for each kind, such as a sentence or an action, uses a switch.
 
 import type { VersionStep } from '../../model/change/upgrade.js';
-import type { Plan } from '../plan.js';
 
 export type RollingKind =
   | { readonly kind: 'restart' }
@@ -19,8 +18,6 @@ export interface RestartFacts {
   readonly versions: VersionStep | null;
   /** How long a host usually does not answer during its step, and after which time the run stops. Null: it stays up. */
   readonly hostAway: { readonly usualMs: number; readonly limitMs: number } | null;
-  /** The oldest format in which no earlier release takes the work for a plain restart. */
-  readonly format: Plan['schema'];
 }
 
 /** An allowance: a virtual machine is faster, and a large server slower. */
@@ -29,14 +26,14 @@ const usualRebootMs = 120_000;
 export function factsOf(how: RollingKind): RestartFacts {
   switch (how.kind) {
     case 'restart':
-      return { verb: 'restart', isPlain: true, versions: null, hostAway: null, format: 'succession.plan/1' };
+      return { verb: 'restart', isPlain: true, versions: null, hostAway: null };
     case 'upgrade': {
       const { versions } = how;
-      return { verb: 'restart', isPlain: false, versions, hostAway: null, format: 'succession.plan/1' };
+      return { verb: 'restart', isPlain: false, versions, hostAway: null };
     }
     case 'reboot': {
       const hostAway = { usualMs: usualRebootMs, limitMs: how.limitMs };
-      return { verb: 'reboot', isPlain: false, versions: null, hostAway, format: 'succession.plan/3' };
+      return { verb: 'reboot', isPlain: false, versions: null, hostAway };
     }
   }
 }

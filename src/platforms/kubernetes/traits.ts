@@ -13,7 +13,6 @@ export const kubernetesTraits: PlatformTraits = {
   sizes: [1, 2, 3, 4, 5, 6, 7, 8, 9],
   replicated: ['zookeeper'],
   zookeeper: '3.9',
-  planSchema: 'succession.plan/7',
   capabilities: {
     seeds: false,
     observers: false,

@@ -1,4 +1,4 @@
-// Random requests with every feature of the planner: all kinds of changes, observers, Kerberos, reconfiguration and upgrades.
+// Random requests for plain ensembles and DC/OS: changes of members and observers, Kerberos, reconfiguration, restarts and upgrades.
 
 import fc from 'fast-check';
 import type { Change } from '../../../src/model/change.js';
