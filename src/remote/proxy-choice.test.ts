@@ -25,3 +25,14 @@ test('each scheme has its own variable', () => {
   );
   expect(proxyFor(new URL('http://chat.example'), environment)).toEqual({ kind: 'direct' });
 });
+
+test.each([
+  [{ ALL_PROXY: 'all:3128' }, 'all:3128'],
+  [{ all_proxy: 'all:3128', HTTPS_PROXY: 'own:3128' }, 'own:3128'],
+  [{ all_proxy: 'all:3128', no_proxy: 'chat.example' }, 'direct'],
+  [{ all_proxy: 'socks5://all:1080' }, 'direct'],
+  [{ all_proxy: 'all:3128', https_proxy: 'socks5://own:1080' }, 'unusable'],
+])('%j: %s', (environment, expected) => {
+  const choice = proxyFor(new URL('https://chat.example'), environment);
+  expect(choice.kind === 'proxy' ? choice.url.host : choice.kind).toBe(expected);
+});

@@ -1,7 +1,8 @@
 // Which proxy the environment names for a URL.
 //
-// The rules are those of curl, because the variables on a bastion are written for it. The packages for this choice
-// differ from curl: they take `proxy:3128` for a TLS proxy, and know no address blocks in `no_proxy`.
+// The variables on a bastion are written for curl, so most rules are those of curl. Three differ, and scripts rely on them:
+// `HTTP_PROXY` counts in upper case too, a proxy without a port has that of its scheme and not 1080, and a SOCKS proxy in
+// `all_proxy` is ignored. The packages for this choice take `proxy:3128` for a TLS proxy, and know no address blocks in `no_proxy`.
 
 import { BlockList, isIP } from 'node:net';
 
@@ -15,16 +16,15 @@ export type ProxyChoice =
 export function proxyFor(target: URL, environment: NodeJS.ProcessEnv): ProxyChoice {
   const valueOf = (name: string): string => environment[name] || environment[name.toUpperCase()] || '';
   const variable = target.protocol === 'https:' ? 'https_proxy' : 'http_proxy';
-  const text = valueOf(variable);
+  const text = valueOf(variable) || valueOf('all_proxy');
   const exceptions =
     valueOf('no_proxy')
       .toLowerCase()
       .match(/[^\s,]+/g) ?? [];
   if (text === '' || exceptions.some((entry) => names(entry, target))) return { kind: 'direct' };
   const url = text.includes('://') ? text : `http://${text}`;
-  return /^https?:/i.test(url) && URL.canParse(url)
-    ? { kind: 'proxy', url: new URL(url) }
-    : { kind: 'unusable', variable };
+  if (/^https?:/i.test(url) && URL.canParse(url)) return { kind: 'proxy', url: new URL(url) };
+  return valueOf(variable) === '' ? { kind: 'direct' } : { kind: 'unusable', variable };
 }
 
 /** An entry is `*`, a domain with its subdomains, an address, or a block such as `10.0.0.0/8`. */

@@ -53,7 +53,10 @@ async function startReceiver(tls?: { readonly key: string; readonly cert: string
 }
 
 function useProxies(variables: Readonly<Record<string, string>>): void {
-  for (const name of ['http_proxy', 'https_proxy', 'no_proxy'].flatMap((one) => [one, one.toUpperCase()]))
+  for (const name of ['http_proxy', 'https_proxy', 'all_proxy', 'no_proxy'].flatMap((one) => [
+    one,
+    one.toUpperCase(),
+  ]))
     vi.stubEnv(name, variables[name]);
 }
 
