@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { familyOf, hasRollingChangeBug, isOlder } from './family.js';
+import { familyOf, hasRollingChangeBug, isOlder, resolvesNamesAgain } from './family.js';
 
 test.each([
   ['3.4.4', undefined],
@@ -38,4 +38,13 @@ test.each([
   ['3.10.0', '3.9.3', false],
 ])('a server with %s is too old for a leader with %s: %s', (own, leader, older) => {
   expect(isOlder(own, leader)).toBe(older);
+});
+
+test('only the first releases of 3.4 and of 3.5 keep the addresses of their start', () => {
+  const versions = ['3.4.6', '3.4.7', '3.4.14', '3.5.0', '3.5.3-beta', '3.5.4-beta', '3.5.10'];
+  expect(versions.filter((version) => !resolvesNamesAgain(version))).toEqual([
+    '3.4.6',
+    '3.5.0',
+    '3.5.3-beta',
+  ]);
 });

@@ -51,8 +51,8 @@ export function hasRollingChangeBug(version: string): boolean {
 
 /**
  * Whether a server resolves the name of a peer again after its start. 3.4.6 and earlier, and 3.5.0, never do
- * (ZOOKEEPER-1506).
+ * (ZOOKEEPER-1506). 3.5.1 to 3.5.3 do for an election, but not to reach the leader (`Learner.findLeader`).
  */
 export function resolvesNamesAgain(version: string): boolean {
-  return !/^3\.(?:4\.[0-6]|5\.0)(?!\d)/.test(version);
+  return !/^3\.(?:4\.[0-6]|5\.[0-3])(?!\d)/.test(version);
 }
