@@ -48,7 +48,7 @@ export interface DiskContent {
   readonly brokenFiles: readonly string[];
   /** The files that are not in `needed`, and whose names show a later zxid. */
   readonly laterFiles: readonly string[];
-  /** Those of them that have content, and that no server would read. */
+  /** Those of them that have content, and a name or a folder that no server gives them. */
   readonly laterStrays: readonly string[];
   /** The highest epoch in the epoch files and in the files, also of a disk that is unusable. */
   readonly highestEpoch: number;
@@ -210,7 +210,7 @@ function laterStrays({ listing, chain }: Evidence): readonly string[] {
 export const strayRemedy = 'give that file its former name, format and folder';
 
 export function strayWords(paths: readonly string[]): string {
-  return `${formatList(paths)} can have later transactions, but no server reads a file with that name or in that folder`;
+  return `${formatList(paths)} can have later transactions, but no server writes a file with that name or in that folder`;
 }
 
 function snapshotWords({ name }: DiskFile, scan: FileScan | undefined): string {

@@ -34,7 +34,7 @@ export function parseFileName(name: string): Pick<DiskFile, 'name' | 'kind' | 'z
   return { name, kind: log === undefined ? 'snapshot' : 'log', zxid: BigInt(`0x${zxid}`) };
 }
 
-/** A file in `version-2` that no server reads: `log.200000001.gz`, or a log among the snapshots. */
+/** A file in `version-2` that no server has written there: `log.200000001.gz`, or a log among the snapshots. */
 export interface StrayFile {
   readonly path: string;
   /** The zxid in its name, or 0. */

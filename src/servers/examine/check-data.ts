@@ -1,16 +1,23 @@
 // Reads the snapshots and transaction logs of a member, and says whether its next start would load all its data.
 
 import type { ExamRequest } from '../../engine/contract/examination.js';
-import { type MemberFinding, memberFinding, unchecked } from '../../engine/contract/member-checks.js';
+import {
+  type MemberFinding,
+  memberFinding,
+  unchecked,
+  isDefect,
+} from '../../engine/contract/member-checks.js';
 import { compareVersions } from '../../model/change/upgrade.js';
 import type { Damage } from '../../planner/recovery/recovery.js';
 import type { HostReach } from '../host/run-script.js';
 import { type DiskContent, strayWords, strayRemedy } from '../disk/disk-content.js';
 import { newestFirst } from '../disk/disk-files.js';
-import { hostDisk } from '../disk/host-disk.js';
+import { hostDisk, type HostDisk } from '../disk/host-disk.js';
 import { readDisk } from '../disk/read-disk.js';
 import { largeTransactionFindings } from './large-transactions.js';
 import { type CheckedMember, rebuildRemedy } from './read-server.js';
+import { ignoresSuffixSince, suffixedLogs } from '../disk/suffixed-logs.js';
+import { formatList } from '../../model/wording.js';
 
 /** `version`: that of the member. For one that does not serve, that of another member, or null. Read-only. */
 export async function dataFindings(
@@ -23,16 +30,32 @@ export async function dataFindings(
   const canRead = host.account === undefined ? host.logs + host.snapshots > 0 : host.access !== undefined;
   if (!canRead) return [];
   const disk = await hostDisk(hosts, { address, paths, ...shell });
-  const transfer = depth === 'every-disk' ? 'as-needed' : 'never';
-  const reading = disk.kind === 'unknown' ? disk : await readDisk(disk, { transfer, say });
-  if (reading.kind === 'unknown')
-    return [
-      unchecked('damaged-data', address, reading.reason, 'check these files with `succession status --deep`'),
-    ];
+  const notRead = (reason: string): readonly MemberFinding[] => [
+    unchecked('damaged-data', address, reason, 'check these files with `succession status --deep`'),
+  ];
+  if (disk.kind === 'unknown') return notRead(disk.reason);
+  const reading = await readDisk(disk, { transfer: depth === 'every-disk' ? 'as-needed' : 'never', say });
+  if (reading.kind === 'unknown') return notRead(reading.reason);
+  const ofDamage = damageFindings(member, reading, version);
   return [
-    ...damageFindings(member, reading, version),
+    ...ofDamage,
+    ...(ofDamage.some(isDefect) ? [] : suffixFindings(member, disk, reading, version)),
     ...largeTransactionFindings(member, reading.longestBytes),
   ];
+}
+
+function suffixFindings(
+  { address }: CheckedMember,
+  disk: HostDisk,
+  { needed }: DiskContent,
+  version: string | null,
+): readonly MemberFinding[] {
+  const snapshot = needed.find(({ file }) => file.kind === 'snapshot');
+  const paths = suffixedLogs(disk, snapshot?.file.zxid ?? 0n, version);
+  if (paths.length === 0) return [];
+  const seen = `from ZooKeeper ${ignoresSuffixSince}, a start takes ${formatList(paths)} for a transaction log, and can fail or miss transactions`;
+  const remedy = `if that is a copy, move it out of version-2. Otherwise ${strayRemedy}`;
+  return [(version === null ? unchecked : memberFinding)('damaged-data', address, seen, remedy)];
 }
 
 /** From this version, a server deletes an empty last log (ZOOKEEPER-2332). Earlier ones do not start. */

@@ -25,7 +25,7 @@ list_files() {
       split($6, parts, "."); printf "%16s %s\n", parts[2], $0 }' | LC_ALL=C sort -r
 }
 
-# list_others FOLDER KIND: prints the files of which the server reads none, because they are no snapshot or log of this folder.
+# list_others FOLDER KIND: prints the files that are no snapshot or log of this folder.
 list_others() {
   for other in "$1"/*; do
     other_name=${other##*/}
