@@ -88,7 +88,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     meaning:
       "A voter keeps the addresses that names had at its start, and another member has been set up since then. If that member has a new address and wins an election, this voter can't follow it. A plan restarts this voter first.",
     cause:
-      'A name was moved to a new machine by hand, and the server has `names-cached` or is ZooKeeper 3.4.6 or older.',
+      'A name was moved to a new machine by hand, and the server has `names-cached` or is ZooKeeper 3.5.0 to 3.5.3, or older than 3.4.7.',
     evidence:
       "The other member's `myid` is younger than this server's process, and no run has written it. A server does not show the addresses that it has cached, so the address can also be the same.",
     remedy: ['Run `succession apply --restart HOST`.'],
@@ -96,14 +96,14 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'options-fail': {
     meaning: 'The next start gets a Java option with which the server would stay down.',
     cause:
-      'An edit after the last start: a heap size or an option `-XX` that Java refuses, two garbage collectors, a word that is no option, or a lower `jute.maxbuffer` than the server and another member have.',
+      'An edit after the last start: a heap size or an option `-XX` that Java refuses, two garbage collectors, a word that is no option, or a lower `jute.maxbuffer` than the server and another member have. In an `EnvironmentFile=` of systemd, `$NAME` and a comment after the value become a part of the value.',
     evidence:
       'As for `options-changed`. The Java of the server is asked about options `-XX`, unless the files name another Java or have conditions. A lower `jute.maxbuffer` counts unless all data together are smaller than it.',
     remedy: ['Correct the named file. The server needs no restart.'],
   },
   'program-missing': {
     meaning:
-      'The next start needs a program, a Java, a jar or a file of a Java agent that no longer exists, or a unit that systemd does not load.',
+      'The next start needs a program, a Java, a jar, an environment file of its unit or a file of a Java agent that no longer exists, or a unit that systemd does not load.',
     cause: 'An update has removed the folder of the former Java or release.',
     evidence:
       'A path of the running process that is gone, and the unit, script or command that still names it.',
@@ -135,10 +135,14 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'damaged-data': {
     meaning:
       'The newest snapshot or a log after it is damaged or deleted. The next start fails, or misses transactions.',
-    cause: 'A fault of the disk, a full disk, or a job that deletes logs by their age.',
+    cause:
+      'A fault of the disk, a full disk, or a job that deletes logs by their age. From 3.6.0, a server also takes a copy such as `log.200000001.bak` for a log.',
     evidence:
       'The file and the place. Only `status --deep`, `plan` and `apply` read the files: they verify each checksum, and that no zxid is missing. Only `status --deep` also reads the files of a stopped member. It also compares the znodes before and after a change of the epoch, where the zxids show no gap.',
-    remedy: [rebuild, 'If the folder of the logs is missing, mount its disk instead.'],
+    remedy: [
+      rebuild,
+      'If the folder of the logs is missing, mount its disk instead. If a copy is the cause, only move it away.',
+    ],
   },
   'large-transaction': {
     meaning:

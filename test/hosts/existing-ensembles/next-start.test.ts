@@ -13,6 +13,8 @@ import {
 import { hiddenDefects } from '../../support/existing-ensembles/hidden-defects.js';
 import { mavenJars } from '../../support/existing-ensembles/maven-jars.js';
 import { java } from '../../support/existing-ensembles/service.js';
+import { environmentFiles } from '../../support/existing-ensembles/environment-files.js';
+import { quote } from '../../../src/remote/quote.js';
 
 const lacking = whyNoHosts();
 const unit = '/etc/systemd/system/zookeeper.service';
@@ -59,6 +61,27 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
         code: 'not-serving',
       }),
     );
+  });
+
+  test('an environment file is a defect if systemd starts no Java with it', async () => {
+    await zk.start();
+    await zk.init();
+    const file = '/etc/default/server-options';
+    const setting = `EnvironmentFile=${file}`;
+    await zk.hosts.on(
+      'zk1',
+      `sed -i 's|^User=|${setting}\\n&|; s| -cp | $JVMFLAGS&|' ${unit}; systemctl daemon-reload`,
+    );
+    const judge = `systemd-run --quiet --wait --pipe --collect -p ${setting} ${java} '$JVMFLAGS' -XX:+PrintCommandLineFlags -version </dev/null 2>&1 || echo refused`;
+    expect(await zk.findings()).toMatchObject([{ code: 'program-missing', host: 'zk1' }]);
+    expect(await zk.hosts.on('zk1', judge)).toContain('refused');
+    for (const [text, code] of environmentFiles) {
+      const said = await zk.hosts.on('zk1', `printf %s ${quote(text)} >${file}; ${judge}`);
+      const started = said.includes(`MaxHeapSize=${200 * 2 ** 20} `) ? 'options-changed' : null;
+      expect(said.endsWith('refused\n') ? 'options-fail' : started, text + said).toBe(code);
+    }
+    await zk.hosts.on('zk1', `printf %s ${quote(environmentFiles[0][0])} >${file}`);
+    expect(await zk.findings()).toMatchObject([{ code: 'options-fail', host: 'zk1' }]);
   });
 
   test('an edit is a defect if the server then stays down', sweep, async () => {

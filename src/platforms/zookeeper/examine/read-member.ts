@@ -32,6 +32,7 @@ const readStartFile = shellFile(new URL('./shell/read-start.sh', import.meta.url
   'stops_by',
 ]);
 
+const environmentFile = shellFile(new URL('./shell/environment-file.sh', import.meta.url));
 const readOptionsFile = shellFile(new URL('./shell/read-options.sh', import.meta.url));
 
 const startSchema = z.object({
@@ -49,7 +50,7 @@ const startSchema = z.object({
   hasIdFile: printed.flag.optional(),
   /** `LoadState` of its unit. Empty without a unit. */
   unitState: printed.text.default(''),
-  /** Programs and jars of the running server that no longer exist, each with a file that still names it. */
+  /** Programs, jars and environment files of the running server that no longer exist, each with a file that still names it. */
   gone: printed.texts.transform((lines) =>
     lines.map((line) => ({
       path: line.slice(0, line.lastIndexOf('|')),
@@ -179,7 +180,7 @@ function startScript({ commands, unit }: HostView, ownName: string): ShellPart {
     sudo_commands: [...new Set(requiredCommands(commands).flatMap(afterSudo))],
     stops_by: /\bsudo\b|--user\b/.test(stop) ? 'nothing' : withoutSudo,
   });
-  return [ownerSignsLibrary, script];
+  return [ownerSignsLibrary, environmentFile({}), script];
 }
 
 /** The command after `sudo`. Empty when only a shell can find it, as in a text of several lines. */

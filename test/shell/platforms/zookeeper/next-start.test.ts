@@ -1,8 +1,8 @@
 // Defects that only the next start would meet, read by the real scripts. The server is a process that only waits.
 
-import { spawn, type SpawnOptions } from 'node:child_process';
+import { execFileSync, spawn, type SpawnOptions } from 'node:child_process';
 import { appendFileSync, chmodSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ServiceObservation } from '../../../../src/model/server-report.js';
 import { fileMismatches } from '../../../../src/platforms/zookeeper/examine/file-checks.js';
@@ -14,6 +14,8 @@ import { quote } from '../../../../src/remote/quote.js';
 import { accessFindings } from '../../../../src/servers/examine/data-folders.js';
 import { standInProgram } from '../../../support/stand-in-program.js';
 import { fakePlatform, put, runningMember } from '../../../support/zookeeper/fake-host.js';
+import { optionFindings } from '../../../../src/platforms/zookeeper/examine/option-checks.js';
+import { environmentFiles } from '../../../support/existing-ensembles/environment-files.js';
 
 const address = '10.0.0.1';
 const service = { address, port: 'open', mode: 'standalone' } as ServiceObservation;
@@ -22,8 +24,9 @@ function member(changes: Parameters<typeof fakePlatform>[0] = {}, options: Spawn
   const fake = fakePlatform(changes);
   const path = (name: string): string => join(fake.home(address), name);
   runningMember(fake, address);
-  put(path('jdk/bin/java'), '', 0o755);
-  const server = spawn('/bin/sh', ['-c', 'read line'], { argv0: path('jdk/bin/java'), ...options });
+  execFileSync('install', ['-D', '/bin/sh', path('jdk/bin/java')]);
+  chmodSync(path('..'), 0o755);
+  const server = spawn(path('jdk/bin/java'), ['-c', 'read line'], options);
   onTestFinished(() => void server.kill());
   put(path('run'), `${server.pid}\n`);
   const read = async () => {
@@ -61,6 +64,53 @@ test('the Java of the unit is gone', async () => {
   expect(startFindings(await read())).toMatchObject([{ code: 'program-missing' }]);
 });
 
+/** The stand-in for `systemctl` prints what systemd 252 prints for a unit with a start script and this `EnvironmentFile=`. */
+function unitWith(name: string, ignoresErrors = 'no') {
+  const { read } = member({
+    commands: { start: 'systemctl start stand-in.service', stop: 'systemctl stop stand-in.service' },
+  });
+  const script = standInProgram('start-server', '');
+  const path = (file: string) => join(dirname(script), file);
+  const facts = `LoadState=loaded\nExecStart={ path=${script} ; }\nEnvironmentFiles=${path(name)} (ignore_errors=${ignoresErrors})`;
+  standInProgram('pkcheck', 'exit 0');
+  standInProgram('systemctl', `echo ${quote(facts)}`);
+  // The server seems to have started in 2001, so each file has changed since.
+  standInProgram('date', 'echo 1000000000');
+  return { read, path, script };
+}
+
+test.each(['options', 'opt*'])('the environment file %s of the unit is gone', async (name) => {
+  const { path, read } = unitWith(name);
+  expect(startFindings(await read())).toMatchObject([
+    { code: 'program-missing', seen: expect.stringContaining(path(name)) as unknown },
+  ]);
+  put(path('options'), '');
+  expect(startFindings(await read())).toEqual([]);
+});
+
+test('an optional environment file may be missing', async () => {
+  expect(startFindings(await unitWith('options', 'yes').read())).toEqual([]);
+});
+
+test.each(environmentFiles)('the environment file has %j', async (text, code) => {
+  const { path, read } = unitWith('options');
+  put(path('options'), text);
+  expect(optionFindings([await read()]).map((finding) => finding.code)).toEqual(code === null ? [] : [code]);
+});
+
+test('an environment file that the start script includes has the rules of the shell', async () => {
+  const { path, read, script } = unitWith('options');
+  put(path('options'), 'export JVMFLAGS="$JVMFLAGS -Xmx200m" # raised\n');
+  appendFileSync(script, `. ${path('options')}\n`);
+  expect((await read()).next).toMatchObject({ added: ['-Xmx200m'], javaFault: undefined });
+});
+
+test.each(['lib', 'jre/lib', 'conf'])('the security settings of its Java are in %s', async (folder) => {
+  const { path, read } = member();
+  put(path(`jdk/${folder}/security/java.security`), 'networkaddress.cache.ttl=-1\n');
+  expect((await read()).cache.cacheSetting).toBe(-1);
+});
+
 test('a number has a comment', async () => {
   const { path, read } = member();
   appendFileSync(path('conf/zoo.cfg'), '\nmaxClientCnxns=100');
@@ -73,7 +123,6 @@ test('a number has a comment', async () => {
 
 test.skipIf(process.getuid?.() !== 0)('only root can read zoo.cfg', async () => {
   const { path, read } = member({}, { uid: 1, gid: 1 });
-  chmodSync(path('..'), 0o755);
   chmodSync(path('data/version-2'), 0o777);
   expect(accessFindings(await read())).toEqual([]);
   chmodSync(path('conf/zoo.cfg'), 0o600);

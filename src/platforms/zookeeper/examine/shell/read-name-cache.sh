@@ -11,7 +11,8 @@ if [ -n "$pid" ]; then
   java_home=$(readlink "/proc/$pid/exe")
   java_home=/proc/$pid/root${java_home%/bin/java}
   own_file=$(tr '\0' '\n' <"/proc/$pid/cmdline" | sed -n 's/^-Djava\.security\.properties==*//p' | tail -n 1)
-  # Java 8 has the file in lib, and later versions in conf.
+  # A JRE 8 has the file in lib, a JDK 8 in jre/lib, and later versions in conf.
   sed -n 's/^[[:space:]]*networkaddress\.cache\.ttl[[:space:]]*[=:][[:space:]]*\(-*[0-9][0-9]*\).*/cacheSetting=\1/p' \
-    "$java_home/lib/security/java.security" "$java_home/conf/security/java.security" "/proc/$pid/root/${own_file:-none}" || :
+    "$java_home/lib/security/java.security" "$java_home/jre/lib/security/java.security" \
+    "$java_home/conf/security/java.security" "/proc/$pid/root/${own_file:-none}" || :
 fi 2>/dev/null

@@ -17,10 +17,27 @@ option_files() {
   done
 }
 
+# Whether only systemd reads this file. A script that includes it, or a shell in `ExecStart`, has the last word.
+is_only_for_systemd() {
+  environment_files | grep -qxF -e "$1" || return 1
+  case $unit_program in
+    */java) return 0 ;;
+    */sh | */bash | */su | */runuser) return 1 ;;
+  esac
+  case ${1##*/} in java.env | *.sh | environment) return 1 ;; esac
+  ! { printf '%s\n' "$unit_program"; settings_scripts; } | while IFS= read -r script; do
+    grep -sIv '^[[:space:]]*#' "$script"
+  done | grep -qF -e "$1"
+}
+
 # Reads paths, and prints the lines of these files that count for a start of the server.
 lines_of_files() {
   while IFS= read -r file; do
-    grep -sIvE '^[[:space:]]*([#;]|(export +)?CLIENT_JVMFLAGS=|Exec(Stop|Reload))' "$file" | sed 's/[[:space:]]#.*//'
+    if is_only_for_systemd "$file"; then
+      environment_assignments <"$file" | grep -v '^CLIENT_JVMFLAGS='
+    else
+      grep -sIvE '^[[:space:]]*([#;]|(export +)?CLIENT_JVMFLAGS=|Exec(Stop|Reload))' "$file" | sed 's/[[:space:]]#.*//'
+    fi
   done | head -c 400000
 }
 

@@ -3,6 +3,7 @@
 
 . ../../shell/host.sh
 . ../../managers/shell/owner-signs.sh
+. ./environment-file.sh
 : "${unit?}"          # The systemd unit in the service commands. Empty if they name none.
 : "${own_name?}"      # The host in the server's own line. Empty if it has no such line.
 : "${sudo_commands?}" # A list of the commands that the service commands give to sudo.
@@ -33,11 +34,15 @@ gone_paths() {
     while IFS= read -r jar; do [ -e "$jar" ] || printf '%s\n' "$jar"; done
 }
 
+# Prints the files that the scripts of ZooKeeper include.
+settings_scripts() {
+  folder=$(dirname "$configuration")
+  printf '%s\n' "$folder/java.env" "$folder/zookeeper-env.sh" "$folder/environment"
+}
+
 # Prints the files that can name the Java or the jars of the next start.
 start_files() {
-  folder=$(dirname "$configuration")
-  # Only scripts read these.
-  case $unit_program in */java) ;; *) printf '%s\n' "$folder/java.env" "$folder/zookeeper-env.sh" "$folder/environment" ;; esac
+  case $unit_program in */java) ;; *) settings_scripts ;; esac
   if [ -n "$unit" ]; then
     printf '%s\n' "$unit_facts" | sed -n 's/^\(FragmentPath\|SourcePath\|DropInPaths\|EnvironmentFiles*\)=//p' |
       tr ' ' '\n' | grep '^/'
@@ -108,5 +113,6 @@ if [ -n "$pid" ] && [ -z "$container_name" ]; then
   say unitState "$(printf '%s\n' "$unit_facts" | sed -n 's/^LoadState=//p')"
   unit_program=$(printf '%s\n' "$unit_facts" | sed -n 's/^ExecStart={ path=\(\/[^;]*\) ; .*/\1/p' | head -n 1)
   [ -z "$unit_program" ] || [ -x "$unit_program" ] || say gone "$unit_program|$unit"
+  missing_environment_files | while IFS= read -r file; do say gone "$file|$unit"; done
   say_gone 2>/dev/null
 fi
