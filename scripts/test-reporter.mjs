@@ -127,6 +127,8 @@ function parsed(line) {
 function errorOf([first]) {
   if (first === undefined) return {};
   const { message = '', stack = message, diff } = first;
-  const details = (typeof diff === 'string' ? `${stack}\n${diff}` : stack).slice(0, 20_000);
+  const whole = typeof diff === 'string' ? `${stack}\n${diff}` : stack;
+  // The output of a command has its error at the end.
+  const details = whole.length > 20_000 ? `${whole.slice(0, 5000)}\n…\n${whole.slice(-15_000)}` : whole;
   return { error: message.trim().split('\n', 1).join('').slice(0, 200), details };
 }
