@@ -38,6 +38,17 @@ leave_etcd() (
     --zk-addr 127.0.0.1:2181 "$@" </dev/null
 )
 
+# leave_etcd_when_free ADDRESS: the helper waits only 5 s for its lock in ZooKeeper, and has changed nothing then. A new
+# master holds that lock for longer in each attempt to join, because it waits for an answer from the member that is gone.
+leave_etcd_when_free() {
+  for _ in $(seq 20); do
+    said=$(leave_etcd "$1" 2>&1) && return 0
+    case $said in *'Failed to acquire lock'*) ;; *) break ;; esac
+  done
+  printf '%s\n' "$said" >&2
+  return 1
+}
+
 # remove_from_etcd ID: for a member that has never started. Such a member has no name, and the helper finds
 # members only by their names (get_node_id in etcd_discovery.py).
 remove_from_etcd() {
@@ -60,7 +71,7 @@ for node do
 done
 eval "set -- $etcd_addresses"
 for address do
-  leave_etcd "$address" || exit 1
+  leave_etcd_when_free "$address" || exit 1
 done
 eval "set -- $etcd_unstarted"
 for member do

@@ -23,6 +23,12 @@ function file(path: string, text: string): void {
   writeFileSync(join(root, path), text, { mode: 0o755 });
 }
 
+function here(script: string): string {
+  return script
+    .replaceAll('/opt/mesosphere', join(root, 'opt/mesosphere'))
+    .replaceAll('/run/dcos', join(root, 'run/dcos'));
+}
+
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'succession-etcd-'));
   file('/opt/mesosphere/bin/dcos-shell', '#!/bin/sh\nexec "$@"\n');
@@ -63,10 +69,6 @@ echo 314adb68f4be206 >>ROOT/removed
 
 test.each(['open', 'enterprise'] as const)('members leave the databases of the %s variant', (variant) => {
   const cluster = { ...testCluster, dcos: { version: '2.1.2', variant, security: 'disabled' } } as const;
-  const here = (script: string): string =>
-    script
-      .replaceAll('/opt/mesosphere', join(root, 'opt/mesosphere'))
-      .replaceAll('/run/dcos', join(root, 'run/dcos'));
   file(program, helper.replaceAll('ROOT', root));
   file('/opt/mesosphere/bin/etcdctl', control.replaceAll('ROOT', root));
   if (variant === 'enterprise') {
@@ -87,4 +89,24 @@ test.each(['open', 'enterprise'] as const)('members leave the databases of the %
   expect(readFileSync(join(root, 'removed'), 'utf8')).toBe(
     'node decommission 7 --wait=live --insecure --host=10.0.0.3\n10.0.0.1\n314adb68f4be206\n10.0.0.2\n314adb68f4be206\n',
   );
+});
+
+test.each([
+  ['Failed to acquire lock in `5` seconds', 2, { status: 0, calls: 3 }],
+  ['Failed to acquire lock in `5` seconds', 99, { status: 1, calls: 20 }],
+  ['there are no healthy nodes', 2, { status: 1, calls: 1 }],
+])('if the helper says "%s" %i times: %j', (message, times, expected) => {
+  const count = join(root, 'calls');
+  file(
+    program,
+    `#!/bin/sh\necho >>${count}\n[ "$(wc -l <${count})" -gt ${times} ] || { echo '${message}' >&2; exit 1; }\n`,
+  );
+  const script = removeScript(testCluster, {
+    cockroachNodes: [],
+    etcdOutgoingMembers: ['10.0.0.1'],
+    etcdUnstarted: [],
+  });
+  const { status, stdout, stderr } = spawnSync('sh', ['-c', here(script)], { encoding: 'utf8' });
+  expect({ status, calls: readFileSync(count).length }).toEqual(expected);
+  expect((stdout + stderr).includes(message)).toBe(status !== 0);
 });
