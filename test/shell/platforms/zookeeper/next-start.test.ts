@@ -1,7 +1,7 @@
 // Defects that only the next start would meet, read by the real scripts. The server is a process that only waits.
 
-import { execFileSync, spawn, type SpawnOptions } from 'node:child_process';
-import { appendFileSync, chmodSync, rmSync } from 'node:fs';
+import { spawn, type SpawnOptions } from 'node:child_process';
+import { appendFileSync, chmodSync, cpSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ServiceObservation } from '../../../../src/model/server-report.js';
@@ -24,7 +24,7 @@ function member(changes: Parameters<typeof fakePlatform>[0] = {}, options: Spawn
   const fake = fakePlatform(changes);
   const path = (name: string): string => join(fake.home(address), name);
   runningMember(fake, address);
-  execFileSync('install', ['-D', '/bin/sh', path('jdk/bin/java')]);
+  cpSync('/bin/sh', path('jdk/bin/java'), { dereference: true });
   chmodSync(path('..'), 0o755);
   const server = spawn(path('jdk/bin/java'), ['-c', 'read line'], options);
   onTestFinished(() => void server.kill());
