@@ -32,5 +32,5 @@ test('only servers that never resolve a name again restart before the rebuild of
   });
   expect(plan.stages.map(({ kind }) => kind)).toEqual(['restart', 'rebuild']);
   expect(checkPlan(plan)).toEqual([]);
-  expect(checkPlan({ ...plan, zookeeper: '3.4.8' })).toEqual([expect.stringContaining('no other stage')]);
+  expect(checkPlan({ ...plan, zookeeper: '3.4.8' })).toEqual([expect.stringContaining('succession.plan/5')]);
 });
