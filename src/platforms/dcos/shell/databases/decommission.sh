@@ -41,7 +41,8 @@ leave_etcd() (
 # leave_etcd_when_free ADDRESS: the helper waits only 5 s for its lock in ZooKeeper, and has changed nothing then. A new
 # master holds that lock for longer in each attempt to join, because it waits for an answer from the member that is gone.
 leave_etcd_when_free() {
-  for _ in $(seq 20); do
+  tries=0
+  while [ $((tries += 1)) -le 20 ]; do
     said=$(leave_etcd "$1" 2>&1) && return 0
     case $said in *'Failed to acquire lock'*) ;; *) break ;; esac
   done
