@@ -5,7 +5,13 @@ import { visible } from '../model/visible.js';
 import { badInput } from '../operations/problem.js';
 import { EnvironmentCommand } from './options/environment-command.js';
 import { refuseStrayHosts, refuseYesForRecovery } from './options/meant-command.js';
-import { commandContext, type Program, type GlobalOptions, type Terminal } from './terminal/terminal.js';
+import {
+  commandContext,
+  type Program,
+  type GlobalOptions,
+  type Terminal,
+  monitorFormats,
+} from './terminal/terminal.js';
 import { commit, version } from '../operations/version.js';
 
 /** The commands in the order of `succession --help`. */
@@ -86,8 +92,8 @@ export async function buildProgram(
     .helpOption('-h, --help', 'print help')
     .helpCommand('help [command]', 'Print the help of a command')
     .addOption(
-      new Option('-o, --output <format>', 'format of results')
-        .choices(['text', 'json', 'markdown', 'html'])
+      new Option('-o, --output <format>', 'format')
+        .choices(['text', 'json', 'markdown', 'html', ...monitorFormats])
         .default('text'),
     )
     .option('--no-color', 'disable colours')
@@ -123,6 +129,15 @@ export async function buildProgram(
     });
   program.hook('preAction', (_, command) => refuseControlCharacters(command));
   program.hook('preSubcommand', (_, command) => {
+    const { output } = program.opts<GlobalOptions>();
+    if (
+      !['status', 'complete'].includes(command.name()) &&
+      monitorFormats.some((format) => format === output)
+    )
+      throw badInput(
+        `--output ${output} works only with \`succession status\`.`,
+        '  Choose text, json, markdown or html.',
+      );
     refuseStrayHosts(command, program.args.slice(1));
     refuseYesForRecovery(command, program.args.slice(1));
   });

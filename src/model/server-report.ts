@@ -40,6 +40,8 @@ export type ServerReport = Readonly<z.infer<typeof serverReportSchema>>;
 
 /** The whole answer of a server. */
 export interface ServiceObservation extends ServerReport {
+  /** Why its id, its server list or its digests are missing this time, although it serves. */
+  readonly unanswered?: string;
   /** Whether the client port speaks only TLS, so that the server can't be observed; absent: no. */
   readonly speaksTls?: boolean;
   readonly version: string | null;

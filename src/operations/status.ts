@@ -4,11 +4,12 @@ import * as z from 'zod';
 import { withReachabilityMonitor } from '../clients/reachability-monitor.js';
 import { commandsAfterStatus } from '../output/status/next-commands.js';
 import type { ClusterStatus } from '../output/status/status-schema.js';
+import { isWorking } from '../output/status/verdict.js';
 import { deadline, deepCheckLimitMs } from './cluster/cluster.js';
 import { clusterFile, readClusterInOutage } from './cluster/cluster-file.js';
 import { identityOf } from './cluster/cluster-runs.js';
 import { localRuns } from './cluster/local-runs.js';
-import { isHealthy, readStatus } from './cluster/read-status.js';
+import { readStatus } from './cluster/read-status.js';
 import { asOpenRun } from './history/read-open-run.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator } from './operator.js';
@@ -24,7 +25,10 @@ const requestSchema = z.strictObject({
 
 export type StatusOptions = z.input<typeof requestSchema>;
 
-/** `healthy`: clients can write, and the members agree, also in their data. `unhealthy` includes that this is not known. */
+/**
+ * `kind` is the exit status. `healthy`: clients can write, and the members agree, also in their data. `unhealthy` includes
+ * that this is not known. A monitor should use `status.verdict`, which also counts defects, and stopped or unread members.
+ */
 export type StatusOutcome =
   { readonly kind: 'healthy' | 'unhealthy'; readonly status: ClusterStatus } | Failed;
 
@@ -49,7 +53,7 @@ export function status(options: StatusOptions = {}, operator: Operator = {}): Pr
         const openRun = run === undefined ? null : await asOpenRun(context.home, await runs.namedRun(run));
         const found = openRun === null ? observed : { ...observed, openRun };
         const next = commandsAfterStatus(found, cluster.platform, request.cluster ?? '');
-        const kind = isHealthy(found) ? 'healthy' : 'unhealthy';
+        const kind = isWorking(found) ? 'healthy' : 'unhealthy';
         return { kind, status: next.length === 0 ? found : { ...found, next } } as const;
       },
     ),

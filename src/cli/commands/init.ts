@@ -4,9 +4,10 @@ import { type Command, Option } from 'commander';
 import { spell } from '../../engine/contract/next-command.js';
 import { shellWord } from '../../model/shell-word.js';
 import { keepCompleteFile } from '../../operations/cluster/earlier-files.js';
-import { isHealthy, readStatus } from '../../operations/cluster/read-status.js';
+import { readStatus } from '../../operations/cluster/read-status.js';
 import { badInput } from '../../operations/problem.js';
 import { statusDocument } from '../../output/status/status.js';
+import { isWorking } from '../../output/status/verdict.js';
 import { openPlaces, starterFile } from '../../platforms/dcos/discover/starter-file.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { usualClusterFile } from '../../operations/cluster/cluster-file.js';
@@ -102,7 +103,7 @@ async function describeEnsemble(
       ? `Grow it to an ensemble of three: ${spell({ kind: 'exchange', leaving: [], joining: ['HOST', 'HOST'] }, file)}`
       : `Replace a member: ${spell({ kind: 'exchange', leaving: ['OLD'], joining: ['NEW'] }, file)}`,
   );
-  return isHealthy(status) ? exitStatus.done : exitStatus.notAsExpected;
+  return isWorking(status) ? exitStatus.done : exitStatus.notAsExpected;
 }
 
 /** Writes the cluster file of a StatefulSet, and shows its status. */
@@ -117,7 +118,7 @@ async function describeStatefulSet(
   const file = options.outputFile === usualClusterFile ? '' : options.outputFile;
   const status = await readStatus(cluster, { clusterFile: file });
   printResult(context, status, viewsOf(statusDocument(status)));
-  if (!isHealthy(status)) return exitStatus.notAsExpected;
+  if (!isWorking(status)) return exitStatus.notAsExpected;
   context.say(`When the pods need a restart: ${spell({ kind: 'restart' }, file)}`);
   return exitStatus.done;
 }

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { status } from '../../operations/status.js';
+import { nagiosResult, prometheusText } from '../../output/status/monitors.js';
 import { statusDocument } from '../../output/status/status.js';
 import { exitStatus } from '../exit-status.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
@@ -24,11 +25,12 @@ export function statusCommand(program: Program): Command {
       'succession status',
     )
     .example(
-      'Print the failure tolerance for a monitor',
-      'succession status --cluster succession.yaml -o json | jq .failureTolerance',
+      'Print metrics for Prometheus, or act as a plugin of Nagios',
+      'succession status -o prometheus',
+      'succession status --cluster succession.yaml -o nagios',
     )
     .note(
-      'Exit status: 0 clients can write and the members agree, also in their data; 5 otherwise, or not known.',
+      'Exit status: 0 clients can write and the members agree, also in their data; 5 otherwise, or not known.\nWith -o nagios: 0 healthy, 1 at risk, 2 failing, 3 unknown.',
     )
     .action(async (options: { cluster?: string; deep?: boolean }, command: Command) => {
       const context = program.context(command);
@@ -39,7 +41,14 @@ export function statusCommand(program: Program): Command {
           terminalOperator(context),
         ),
       );
-      printResult(context, outcome.status, viewsOf(statusDocument(outcome.status, context.details)));
+      const { output, terminal } = context;
+      if (output === 'nagios') {
+        const result = nagiosResult(outcome.status);
+        terminal.out(result.text);
+        return program.end(result.exitStatus);
+      }
+      if (output === 'prometheus') terminal.out(prometheusText(outcome.status, terminal.now()));
+      else printResult(context, outcome.status, viewsOf(statusDocument(outcome.status, context.details)));
       if (outcome.kind !== 'healthy') program.end(exitStatus.notAsExpected);
     });
 }

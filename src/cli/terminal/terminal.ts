@@ -72,7 +72,10 @@ export function processTerminal(): Terminal {
   };
 }
 
-export type OutputFormat = 'text' | 'json' | 'markdown' | 'html';
+/** Only `status` has these. */
+export const monitorFormats = ['prometheus', 'nagios'] as const;
+
+export type OutputFormat = 'text' | 'json' | 'markdown' | 'html' | (typeof monitorFormats)[number];
 
 export interface GlobalOptions {
   readonly output: OutputFormat;

@@ -114,10 +114,23 @@ export async function observeService(
     nodeCount: parsedValue(server)?.nodeCount ?? null,
     connections: parsedValue(server)?.connections ?? null,
     isMonitored: answers.monitor?.kind !== 'not-allowed',
+    ...unansweredOf(version, mntr, conf),
     evidence: isTls
       ? `the client port speaks TLS: ${tlsRemedy}`
       : describeAnswers(clientPort, srvr, server, monitor, mntr),
   };
+}
+
+/** Before 3.6, `mntr` has no digests, and can take long because it adds up all data. */
+function unansweredOf(
+  version: string | null,
+  mntr: FourLetterAnswer,
+  conf: FourLetterAnswer,
+): Pick<ServiceObservation, 'unanswered'> {
+  if (version === null) return {};
+  const needed = Object.entries(/^3\.[45]\./.test(version) ? { conf } : { mntr, conf });
+  const [word] = needed.find(([, { kind }]) => kind === 'silent' || kind === 'no-path') ?? [];
+  return word === undefined ? {} : { unanswered: `its client port has not answered ${word}` };
 }
 
 const portStates = {

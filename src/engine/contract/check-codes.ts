@@ -75,6 +75,7 @@ export const effectOfCode = {
   'names-cached': 'advice',
   'members-differ': 'advice',
   'even-voters': 'advice',
+  'not-read': 'unchecked',
 } as const satisfies Readonly<Record<string, CheckEffect>>;
 
 export type CheckCode = keyof typeof effectOfCode;

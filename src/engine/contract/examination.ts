@@ -5,6 +5,7 @@ import type { Plan } from '../../planner/plan.js';
 import type { HostProblem } from './host-problem.js';
 import type { MemberChecks } from './member-checks.js';
 import type { UsedHost } from './used-host.js';
+import type { Verdicts, ExamDepth } from './verdict.js';
 
 export type PlannedSteps = Pick<
   Plan,
@@ -12,12 +13,7 @@ export type PlannedSteps = Pick<
 >;
 
 export interface ExamRequest {
-  /**
-   * `causes` only explains members that do not serve. `hosts` reads the files and folders of each member, and `quick` also
-   * compares their data. `deep` also reads the snapshots and transaction logs of the running
-   * members. `every-disk` reads those of the stopped members too.
-   */
-  readonly depth: 'causes' | 'hosts' | 'quick' | 'deep' | 'every-disk';
+  readonly depth: ExamDepth;
   /** The cluster file as the operator has named it, for the commands in the remedies. */
   readonly clusterFile?: string | undefined;
   /** Voters and observers. */
@@ -38,14 +34,9 @@ export interface ExamRequest {
 
 export interface Examination {
   readonly checks: MemberChecks;
-  /** What the hosts lack for the plan of the request. Hosts that do not answer are left out: `observeHost` reports them. */
+  readonly verdicts: Verdicts;
+  /** What the hosts lack for the plan of the request. A host that does not answer has an `unread` verdict instead. */
   readonly problems: readonly HostProblem[];
   /** New hosts of that plan that are not empty, if the platform knows more about them than `observeHost` shows. */
   readonly used: readonly UsedHost[];
 }
-
-export const nothingFound: Examination = {
-  checks: { isDeep: false, dataCompared: 'nothing', findings: [] },
-  problems: [],
-  used: [],
-};

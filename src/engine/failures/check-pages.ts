@@ -397,6 +397,16 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence: 'The names of the claims in the namespace.',
     remedy: ['If you do not need its data, delete the claim. Succession never does that.'],
   },
+  'not-read': {
+    meaning:
+      'An answer that the checks need is missing, so the member can have any defect. `status` does not call the ensemble healthy, and no step relies on the member.',
+    cause: 'The login fails, the host or the API server is slow, or a disk hangs.',
+    evidence: 'The error of the command that got no answer.',
+    remedy: [
+      'Correct the login. For a slow host, raise `commandTimeout` in the cluster file. Then repeat the command, or resume the run.',
+      'If the host will never answer, switch it off, and replace it with `--gone`.',
+    ],
+  },
   'even-voters': {
     meaning: 'Four voters tolerate one failure, as three do. Two tolerate none.',
     cause: 'An unfinished change of the size.',

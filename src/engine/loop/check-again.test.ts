@@ -1,32 +1,28 @@
 // A defect that appears during a run stops it before the next stage, or before the step that relies on that member.
 
 import { expect, test } from 'vitest';
-import { planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { examined } from '../../../test/support/examination.js';
+import { planFrom, zookeeperRequest, edits } from '../../../test/support/run-model/plan-request.js';
 import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
 import { done, expectEnd, trialsFolder } from '../../../test/support/run-model/model-run.js';
-import { nothingFound } from '../contract/examination.js';
 import { type MemberFinding, memberFinding } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
 import { startRun } from '../lifecycle/lifecycle.js';
 
 const trials = trialsFolder();
-const finding = (findings: readonly MemberFinding[]) => ({
-  ...nothingFound,
-  checks: { ...nothingFound.checks, findings },
-});
-
 test('no step of the next stage is taken, and the run resumes after the repair', async () => {
   const trial = await exampleTrial(trials, 'the worked example', '3.8.0');
   const [first = expect.fail('no stage')] = trial.plan.stages;
   const [added = ''] = first.fresh;
   const depths: string[] = [];
-  const examine: Platform['examine'] = async ({ depth, members }) => {
-    if (depth === 'hosts') return nothingFound;
+  const examine: Platform['examine'] = async (asked) => {
+    const { depth, members } = asked;
+    if (depth === 'hosts') return examined(asked);
     depths.push(depth);
     const findings = members.includes(added)
       ? [memberFinding('disk-full', added, 'no room', 'free space')]
       : [];
-    return finding(findings);
+    return examined(asked, findings);
   };
   const [ports, request] = trial.session();
   const end = await startRun({ ...ports, platform: { ...ports.platform, examine } }, request);
@@ -47,9 +43,12 @@ async function restartsWith(defect: (order: readonly string[]) => MemberFinding)
   const trial = await trials.of(planFrom({ ...zookeeperRequest, current, leader: '10.0.0.3', change }));
   const order = trial.plan.stages.flatMap(({ steps }) => steps.map(({ host }) => host));
   const defects = [defect(order)];
-  const examine: Platform['examine'] = async ({ members }) =>
-    finding(
-      trial.cluster.actions.length === 0 ? [] : defects.filter(({ host }) => members.includes(host ?? '')),
+  const examine: Platform['examine'] = async (asked) =>
+    examined(
+      asked,
+      trial.cluster.actions.length === 0
+        ? []
+        : defects.filter(({ host }) => asked.members.includes(host ?? '')),
     );
   Object.assign(trial.cluster.platform, { examine });
   return { trial, order, defects, touched: () => trial.cluster.actions.map(({ address }) => address) };
@@ -82,3 +81,48 @@ test.each([
     expect([(await trial.start()).kind, touched().length]).toEqual([kind, steps]);
   },
 );
+
+test('a member that is not read for the time of a gate stops the run, and a shorter silence does not', async () => {
+  const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
+  const { host } = trial.plan.stages[0]?.steps.findLast(({ kind }) => kind === 'update') ?? expect.fail();
+  const server = trial.cluster.servers.server(host);
+  trial.cluster.trouble.onAction = () => void (server.lostReadings = Infinity);
+  expect(await trial.start()).toMatchObject({
+    kind: 'stopped',
+    failure: { seen: [expect.stringContaining('(not-read)')] },
+  });
+  expect(trial.cluster.actions.filter(({ address }) => address === host)).toEqual([]);
+  trial.cluster.trouble.onAction = () => undefined;
+  server.lostReadings = 5;
+  expect(await trial.resume()).toEqual({ kind: 'finished' });
+  expectEnd(trial);
+});
+
+test.each([
+  ['serves', false],
+  ['is stopped', true],
+])('a member that %s is not rebuilt without its answer', async (_, isStopped) => {
+  const current = [1, 2, 3].map((id) => ({ id, address: `10.0.0.${id}` }));
+  const down = isStopped ? ['10.0.0.1'] : [];
+  const change = edits({ rebuild: ['10.0.0.1'] });
+  const trial = await trials.of(
+    planFrom({ ...zookeeperRequest, current, leader: '10.0.0.3', down, change, faults: 0 }),
+    { down },
+  );
+  trial.cluster.servers.server('10.0.0.1').lostReadings = Infinity;
+  expect(await trial.start()).toMatchObject({
+    kind: 'refused',
+    failure: { seen: [expect.stringContaining('(not-read)')] },
+  });
+  expect(trial.cluster.actions).toEqual([]);
+});
+
+test('a check that a platform has left out does not count as passed', async () => {
+  const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
+  const examine: Platform['examine'] = async (asked) => {
+    const { space: _, ...verdicts } = examined(asked).verdicts;
+    return { ...examined(asked), verdicts };
+  };
+  Object.assign(trial.cluster.platform, { examine });
+  expect((await trial.start()).kind).toBe('refused');
+});

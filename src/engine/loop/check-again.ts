@@ -11,10 +11,11 @@ import { notReady } from '../contract/host-problem.js';
 import { type MemberFinding, needsRebuild } from '../contract/member-checks.js';
 import { hostsOfOpenSteps, isRollback, type RunState, stepsTakenIn } from '../journal/run-state.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
+import { unreadForStep } from '../observe/evidence.js';
 import { correctionOf } from '../observe/failure-causes.js';
 import { defectFault, defectsAgainst, examineFor, reliedOnBy } from '../observe/member-problems.js';
-import type { Run } from '../run/run.js';
-import type { ProvedRound } from './observe-and-prove.js';
+import { type Run, interruptionOf } from '../run/run.js';
+import type { ProvedRound, StageLoop } from './observe-and-prove.js';
 
 /** `withOtherData`: members that the stage will wipe, remove or restore, and whose data or answers it can't rely on. */
 export type MembersChecked =
@@ -25,10 +26,9 @@ export type MembersChecked =
  * No defect stops a rollback, or a stage that has already changed a member. A member can be down then, and to stop the
  * run would keep it down.
  */
-export async function checkMembersAgain(
-  { log, platform, signal }: Run,
-  stage: Stage,
-): Promise<MembersChecked> {
+export async function checkMembersAgain(run: Run, stage: Stage): Promise<MembersChecked> {
+  const { log, platform, signal } = run;
+  const begunMs = run.elapsedMs();
   const state = log.state();
   const steps = stepsTakenIn(state, stage);
   const hasChangedMember = steps.some(({ step }) => step.kind !== 'seed');
@@ -49,34 +49,52 @@ export async function checkMembersAgain(
     rest,
     { depth: 'quick', clusterFile: state.clusterFile, givenUpDisks: state.options?.givenUpDisks },
     signal,
+    async () => interruptionOf(run) === 'none' && awaitNextReading(run, begunMs),
   );
   const { faults } = readiness;
   if (faults.length === 0 || signal.aborted) return { kind: 'ready', withOtherData };
   return { kind: 'stopped', failure: notReady(faults, `members that are ready for stage ${stage.number}`) };
 }
 
+const readAgainAfterMs = 2000;
+
+/** False: the time of a gate has passed since a member was first found unread. */
+async function awaitNextReading(run: Run, sinceMs: number): Promise<boolean> {
+  if (run.elapsedMs() - sinceMs >= run.settings.gateLimitMs) return false;
+  await run.sleep(readAgainAfterMs, run.signal);
+  return true;
+}
+
 /**
  * Why the run must not take this step: the member that it stops could not start again, or a voter would not survive its
- * election. Null if it can. Nothing keeps a stopped member from its start, a rollback from its steps, or an ensemble
+ * election. Null if it can. `read-again`: that is not known yet, and a new round must begin.
+ *
+ * Nothing keeps a stopped member from its start, a rollback from its steps, or an ensemble
  * without a leader from the step that brings one back.
  */
 export async function defectBeforeStep(
-  { log, platform, signal }: Run,
-  stage: Stage,
+  run: Run,
+  { stage, memory }: Pick<StageLoop, 'stage' | 'memory'>,
   step: PlannedStep,
   { gate, stageState }: ProvedRound,
-): Promise<Failure | null> {
+): Promise<Failure | 'read-again' | null> {
+  const { log, platform, signal } = run;
   const state = log.state();
   const relied = reliedOnBy(stage, step, servingOf(gate.services));
   const members = [...relied.restarts, ...relied.votes];
   if (members.length === 0 || isRollback(state) || stageState.leader === null) return null;
   const request = { members, settings: newSettingsOf(stage), passingLists: [stage.from, stage.ensemble] };
-  const { checks } = await platform.examine(
+  const { checks, verdicts } = await platform.examine(
     { depth: 'hosts', clusterFile: state.clusterFile, ...request },
     signal,
   );
-  const defects = defectsAgainst(relied, checks.findings);
-  if (defects.length === 0 || signal.aborted) return null;
+  // The next round ends a run that was interrupted.
+  if (signal.aborted) return 'read-again';
+  const found = defectsAgainst(relied, checks.findings);
+  const defects = found.length > 0 ? found : unreadForStep(relied, verdicts);
+  if (defects.length === 0) return null;
+  memory.unreadSinceMs ??= run.elapsedMs();
+  if (found.length === 0 && (await awaitNextReading(run, memory.unreadSinceMs))) return 'read-again';
   const expected = `members that are ready for ${stepVerb(step.kind, stage)} ${step.host}`;
   return { ...notReady(defects.map(defectFault), expected), ...afterDefects(state, defects) };
 }

@@ -18,6 +18,8 @@ export interface Memory {
   owedEpoch: number | null;
   /** When this process began its last step, by `elapsedMs`. */
   stepBegunMs: number | null;
+  /** Since when the next step waits for a member that was not read, by `elapsedMs`. */
+  unreadSinceMs: number | null;
   /** How many further faults the last proof tolerated. */
   provedFaults: number | null;
   /** The members that have served at a gate before a step. */
@@ -30,6 +32,7 @@ export function emptyMemory(): Memory {
     stableEpoch: null,
     owedEpoch: null,
     stepBegunMs: null,
+    unreadSinceMs: null,
     provedFaults: null,
     served: new Set(),
   };

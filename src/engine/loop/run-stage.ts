@@ -25,7 +25,7 @@ const fencePollMs = 3000;
  * 1. Observe all hosts, and wait at a gate until the ensemble is as predicted and stable. Then search an order for the
  *    remaining steps from that state, and prove that it survives the faults that the plan tolerates.
  * 2. Decide what comes next. `decide` is pure: it observes nothing and changes nothing.
- * 3. Act: wait for a person, end, or take the first step of that order if its members have no defect, and this
+ * 3. Act: wait for a person, end, or take the first step of that order if its members are known to have no defect, and this
  *    process still holds the lock.
  *
  * The next step never comes from the plan's list or from the previous round. So a start, a resume after `kill -9` and a
@@ -84,8 +84,9 @@ async function takeNextStep(
     await run.sleep(Math.min(leftMs, fencePollMs), run.signal);
     return goOn;
   }
-  const defect = await defectBeforeStep(run, stage, step, round);
-  if (defect !== null) return stopped(defect);
+  const defect = await defectBeforeStep(run, { stage, memory }, step, round);
+  if (defect !== null) return defect === 'read-again' ? goOn : stopped(defect);
+  memory.unreadSinceMs = null;
   memory.stepBegunMs = run.elapsedMs();
   for (const address of servingOf(round.gate.services)) memory.served.add(address);
   const result = await takeStep(run, { stage, memory }, step, round);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { examined } from '../../../test/support/examination.js';
 import type { Delays } from '../../lab/simulation/delays.js';
 import { ensemble, host, versions } from '../../../test/support/run-model/model-plans.js';
 import {
@@ -9,7 +10,7 @@ import {
   trialsFolder,
 } from '../../../test/support/run-model/model-run.js';
 import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
-import { type ExamRequest, nothingFound } from '../contract/examination.js';
+import type { ExamRequest } from '../contract/examination.js';
 import type { HostProblem } from '../contract/host-problem.js';
 
 const trials = trialsFolder();
@@ -289,5 +290,7 @@ describe('a new member that is not ready', () => {
 
 /** A platform whose hosts lack this for a plan. */
 function lacking(problems: readonly unknown[]) {
-  return { examine: async ({ plan }: ExamRequest) => ({ ...nothingFound, problems: plan ? problems : [] }) };
+  return {
+    examine: async (asked: ExamRequest) => ({ ...examined(asked), problems: asked.plan ? problems : [] }),
+  };
 }

@@ -28,6 +28,7 @@ import {
 import { isDefect, type MemberFinding } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
 import type { UsedHost } from '../contract/used-host.js';
+import { unreadForPlan, type Reliance } from './evidence.js';
 
 /** The stages that are still to run, and the members before the first of them. */
 type RemainingPlan = Pick<PlannedSteps, 'from' | 'gone' | 'halfDone' | 'observers' | 'stages'>;
@@ -40,12 +41,17 @@ export interface ExaminedPlan {
   readonly findings: readonly MemberFinding[];
 }
 
-/** Examines the hosts for these stages, and judges what it finds. With `request.plan`, also what its steps need. Read-only. */
+/**
+ * Examines the hosts for these stages, and judges what it finds. With `request.plan`, also what its steps need. Read-only.
+ *
+ * @param readsAgain is asked after each attempt that has left a host unread. If it says no, that host is a fault.
+ */
 export async function examineFor(
-  platform: Pick<Platform, 'examine'>,
+  platform: Pick<Platform, 'examine' | 'observeHost' | 'observeService'>,
   plan: RemainingPlan,
   request: Pick<ExamRequest, 'depth' | 'say' | 'clusterFile' | 'plan' | 'givenUpDisks'>,
   signal: AbortSignal,
+  readsAgain: (attempts: number) => boolean | Promise<boolean> = (attempts) => attempts < 2,
 ): Promise<ExaminedPlan> {
   const { from, gone, stages } = plan;
   const restarts = stages.flatMap((stage) => rollingWorkOf(stage) ?? []);
@@ -61,21 +67,30 @@ export async function examineFor(
   const settings = change === undefined ? {} : newSettingsOf(change);
   const passingLists =
     plan.halfDone === undefined ? [] : stages.flatMap((stage) => [stage.from, stage.ensemble]);
-  const { checks, problems, used } = await platform.examine(
-    { ...request, members, added, settings, passingLists },
-    signal,
-  );
-  const { findings } = checks;
-  return {
-    readiness: readinessOf([
+  const exam = { ...request, members, added, settings, passingLists };
+  for (let attempts = 1; ; attempts += 1) {
+    const {
+      checks: { findings },
+      verdicts,
+      problems,
+      used,
+    } = await platform.examine(exam, signal);
+    const known = [
       ...problems.filter(isAboutKeptDisk),
       ...problemsOf(plan, findings, added, request.givenUpDisks),
       ...problems.filter((one) => !isAboutKeptDisk(one)),
-    ]),
-    used,
-    findings,
-    withOtherData: findings.flatMap(({ effect, host }) => (effect === 'other-data' ? (host ?? []) : [])),
-  };
+    ];
+    const isRefused = readinessOf(known).kind === 'not-ready';
+    const unread = isRefused ? [] : await unreadForPlan(platform, exam, verdicts, signal);
+    if (unread.length > 0 && !signal.aborted && (await readsAgain(attempts))) continue;
+    const faults = unread.map(defectFault).map((one) => (added.includes(one.host) ? ofNewMember(one) : one));
+    return {
+      readiness: readinessOf([...known, ...faults]),
+      used,
+      findings,
+      withOtherData: findings.flatMap(({ effect, host }) => (effect === 'other-data' ? (host ?? []) : [])),
+    };
+  }
 }
 
 /** Such a hint comes first, so that the summary of a plan has room for it. */
@@ -167,7 +182,7 @@ export function reliedOnBy(
   { from, ensemble, fresh }: Stage,
   { kind, host, elections, serving }: Pick<Step, 'kind' | 'host' | 'elections' | 'serving'>,
   servingNow: readonly Address[],
-): { readonly restarts: readonly Address[]; readonly votes: readonly Address[] } {
+): Reliance {
   if (!['stop', 'update', 'restart', 'remove'].includes(kind) || !servingNow.includes(host))
     return { restarts: [], votes: [] };
   const keepsDisk = [from, ensemble].every((list) => idOf(list, host) !== undefined) && !fresh.includes(host);
@@ -177,7 +192,7 @@ export function reliedOnBy(
 
 /** The findings that forbid a step. A defect of any other member does not: the step does not rely on it. */
 export function defectsAgainst(
-  { restarts, votes }: ReturnType<typeof reliedOnBy>,
+  { restarts, votes }: Reliance,
   findings: readonly MemberFinding[],
 ): readonly MemberFinding[] {
   return findings.filter(({ host, effect }) => {
@@ -284,10 +299,12 @@ function failedStartHints(
   );
 }
 
-/** `status` says how the data were compared. A plan mentions only what it could not check on a host. */
+/** `status` says how the data were compared. A plan mentions only the lasting limits of a host: evidence.ts judges an unread one. */
 function uncheckedHints(findings: readonly MemberFinding[]): readonly HostProblem[] {
-  return findings.flatMap(({ effect, host, seen, remedy }) =>
-    effect === 'unchecked' && host !== null ? [hostHint(host, `was not fully checked: ${seen}`, remedy)] : [],
+  return findings.flatMap(({ code, effect, host, seen, remedy }) =>
+    effect === 'unchecked' && code !== 'not-read' && host !== null
+      ? [hostHint(host, `was not fully checked: ${seen}`, remedy)]
+      : [],
   );
 }
 

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { examined } from '../../../test/support/examination.js';
 import { exampleTrial, host } from '../../../test/support/run-model/model-plans.js';
 import {
   done,
@@ -10,7 +11,7 @@ import {
   type Trial,
   trialsFolder,
 } from '../../../test/support/run-model/model-run.js';
-import { type ExamRequest, nothingFound } from '../contract/examination.js';
+import type { ExamRequest } from '../contract/examination.js';
 import type { FailureCode } from '../contract/failure.js';
 import type { HostObservation } from '../contract/observation.js';
 import { checkSnapshot } from './preflight.js';
@@ -149,9 +150,9 @@ test('the first refusal has what the platform knows about a used host, with its 
   const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
   trial.cluster.servers.server(host(25)).hasFiles = true;
   Object.assign(trial.cluster.platform, {
-    examine: async ({ added = [] }: ExamRequest) => ({
-      ...nothingFound,
-      used: added.map((address) => ({
+    examine: async (asked: ExamRequest) => ({
+      ...examined(asked),
+      used: asked.added?.map((address) => ({
         kind: 'removable',
         address,
         seen: 'has /a, /b',

@@ -2,7 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import type { Address, Ensemble, IdPolicy } from '../../model/ensemble.js';
-import type { Cluster, SettingValue } from '../../platforms/zookeeper/cluster-file/cluster-file.js';
+import type { Cluster } from '../../platforms/zookeeper/cluster-file/cluster-file.js';
+import type { SettingValue } from '../../servers/site.js';
 import { hostDirectory, labPaths, standInOf } from './lab-files.js';
 
 export interface LabClusterOptions {

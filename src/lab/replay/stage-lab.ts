@@ -2,10 +2,10 @@
 
 import type { Action } from '../../engine/contract/action.js';
 import { formatList } from '../../model/wording.js';
+import { dialAddress } from '../../servers/site.js';
 import { type Lab, orderServer, type ServerOrder } from '../processes/lab.js';
 import type { Address } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
-import { dialAddress } from '../../platforms/zookeeper/observe/host-view.js';
 import { zookeeperPlatform } from '../../platforms/zookeeper/platform.js';
 import { type Connection, withConnection } from '../../clients/zookeeper/connection.js';
 import { createNode, statNode, syncServer } from '../../clients/zookeeper/client.js';

@@ -1,6 +1,5 @@
 // Stand-in for a platform: the engine observes and changes simulated servers through it.
 
-import { nothingFound } from '../../engine/contract/examination.js';
 import type { Address, Ensemble, Member } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
 import type { Action } from '../../engine/contract/action.js';
@@ -8,6 +7,7 @@ import type { HostObservation, HostQuestions } from '../../engine/contract/obser
 import type { Outcome, Platform } from '../../engine/contract/platform.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { versionText } from './committed-list.js';
+import { simulatedExamination } from './readings.js';
 import { describeList, isSeed, type SimulatedServer } from './server.js';
 import type { SimulatedServers } from './servers.js';
 import type { StepKind } from '../../model/stage.js';
@@ -28,8 +28,12 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
       return { ...report, at: servers.now };
     },
     observeHost: async (address, _signal, questions) => hostOf(servers, address, questions),
-    // A simulated server has no files that could have a defect.
-    examine: async () => nothingFound,
+    examine: async (request) =>
+      simulatedExamination(
+        servers,
+        request,
+        request.members.map((address) => simulatedService(servers, address)),
+      ),
     furtherConditions: async () => [],
     dependent: null,
     seeds: {

@@ -53,6 +53,10 @@ export interface SimulatedServer {
    * emptied.
    */
   diverged: boolean;
+  /** Whether its `currentEpoch` is empty. A running server does not notice that, and none starts with it. */
+  hasHiddenDefect: boolean;
+  /** How many of the next readings for the checks time out. */
+  lostReadings: number;
   enabled: boolean;
   /** Whether it can reach no other server, as with wrong TLS settings or a firewall. */
   isolated: boolean;
@@ -77,6 +81,8 @@ export function bareServer(address: Address): SimulatedServer {
     writes: 0,
     hasFiles: false,
     diverged: false,
+    hasHiddenDefect: false,
+    lostReadings: 0,
     enabled: false,
     isolated: false,
     halts: 0,

@@ -133,6 +133,7 @@ export class SimulatedServers {
     const server = this.server(address);
     if (server.process !== null) return;
     if (server.isBlocked) return this.tell('gone', address, 'its myid has the mark of a removed server');
+    if (server.hasHiddenDefect) return this.tell('gone', address, 'its currentEpoch has no number');
     server.hasFiles = true;
     if (this.service.committed !== null && !isInOwnList(server))
       return this.tell('gone', address, 'its id is not in its list');

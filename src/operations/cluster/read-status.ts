@@ -7,6 +7,7 @@ import { type Address, addressesIn, addressOf } from '../../model/ensemble.js';
 import { withFittingRemedies } from '../../output/status/fit-remedies.js';
 import { clusterStatus, withChecks } from '../../output/status/status.js';
 import type { ClusterStatus } from '../../output/status/status-schema.js';
+import { judgeStatus } from '../../output/status/verdict.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { skippingCluster } from '../../platforms/contract/skip-unreachable.js';
 import { zookeeperLock } from '../../servers/nodes/cluster-lock.js';
@@ -63,11 +64,16 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
   const checks = areChecked ? filedChecks : await readChecks(servers);
   refuseIfAborted(stop);
   status = { ...withChecks(status, withFittingRemedies(status, checks)), platform: filed.platform };
-  if (services === null) return status;
+  if (services === null) return withVerdict(status);
   const shown = services.members.filter(({ address }) =>
     status.members.some((row) => row.address === address),
   );
-  return { ...status, services: { ...services, members: shown } };
+  return withVerdict({ ...status, services: { ...services, members: shown } });
+}
+
+function withVerdict(status: ClusterStatus): ClusterStatus {
+  const { schema, cluster, ...rest } = status;
+  return { schema, cluster, verdict: judgeStatus(status).verdict, ...rest };
 }
 
 /** The status of ZooKeeper after a survey. `filed`: the members in the cluster file. */
@@ -79,12 +85,6 @@ export function statusOf(
   const run = lock.kind === 'held' ? lock.by.run : null;
   const refusal = lock.kind === 'unknown' && lock.isRefused ? { lockRefusal: lock.reason } : {};
   return { ...clusterStatus(name, filed, snapshot, run, null, change), ...refusal };
-}
-
-/** Whether clients can write, and the members agree, also in their data. */
-export function isHealthy({ writes, conflicts, checks }: ClusterStatus): boolean {
-  const differ = checks?.findings.some(({ effect }) => effect === 'other-data') === true;
-  return writes === 'yes' && conflicts.length === 0 && !differ;
 }
 
 interface LivePorts extends Omit<SurveyPorts, keyof LocalRuns> {

@@ -5,7 +5,7 @@ import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import { outputsOf } from '../../engine/contract/task.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
-import type { LocalHistory } from '../../platforms/contract/recovery-request.js';
+import type { LocalHistory } from '../../servers/recovery/recovery-request.js';
 import { type ClusterIdentity, historyOfCluster } from '../cluster/cluster-runs.js';
 import { ProblemError } from '../problem.js';
 import { clusterFileOfRun } from '../trusted-files.js';

@@ -5,7 +5,7 @@ import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { recoveryPlan } from '../../planner/recovery/recovery-plan.js';
 import type { LiveCluster, SurveyRecovery } from '../../platforms/contract/live-cluster.js';
-import type { LocalHistory, RecoveryRequest } from '../../platforms/contract/recovery-request.js';
+import type { LocalHistory, RecoveryRequest } from '../../servers/recovery/recovery-request.js';
 import { within } from '../cluster/cluster.js';
 import type { OperationContext } from '../operate.js';
 import { badInput, notAsExpected, ProblemError } from '../problem.js';

@@ -7,7 +7,7 @@ import { parseReplacement } from '../../model/address-sets/address-list.js';
 import type { Address } from '../../model/ensemble.js';
 import { runNameSchema, zxidSchema } from '../../planner/recovery/recovery.js';
 import type { LostAndNew } from '../../planner/recovery/recovery-plan.js';
-import type { WantedSource } from '../../platforms/contract/recovery-request.js';
+import type { WantedSource } from '../../servers/recovery/recovery-request.js';
 import { lineSchema } from '../operate.js';
 import { type KnownNames, replacementsWithFullNames } from '../planning/full-names.js';
 import { addresses, hostsList, hostsText, oneAddress } from '../planning/typed-hosts.js';

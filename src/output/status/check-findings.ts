@@ -9,6 +9,10 @@ export function weakMembers({ findings }: MemberChecks): readonly string[] {
   return [...new Set(findings.filter(weakensMember).flatMap(({ host }) => host ?? []))];
 }
 
+export function unreadMembers({ findings }: MemberChecks): readonly string[] {
+  return findings.flatMap(({ code, host }) => (code === 'not-read' ? (host ?? []) : []));
+}
+
 const consequences = {
   'other-data': ['has other data', 'have other data'],
   'no-election': ['would not survive an election', 'would not survive an election'],
@@ -47,7 +51,7 @@ const shownGroups = 3;
 /** The findings, the worst first. Without `details`, each check shows only its first host in full. */
 export function findingBlocks(checks: MemberChecks, details: boolean): readonly Block[] {
   const groups = new Map<string, MemberFinding[]>();
-  for (const [index, finding] of checks.findings.entries()) {
+  for (const [index, finding] of unreadFirst(checks.findings).entries()) {
     // Two disks never have the same damage.
     const standsAlone = details || finding.effect === 'cause' || finding.code === 'damaged-data';
     const key = standsAlone
@@ -63,6 +67,13 @@ export function findingBlocks(checks: MemberChecks, details: boolean): readonly 
     scopeSentence(checks),
   ];
   return [...shown.flatMap(blocksOf), list(closing)];
+}
+
+/** An unread member matters more than advice. */
+function unreadFirst(findings: readonly MemberFinding[]): readonly MemberFinding[] {
+  const isMinor = ({ code, effect }: MemberFinding): boolean =>
+    effect === 'advice' || (effect === 'unchecked' && code !== 'not-read');
+  return [...findings.filter((one) => !isMinor(one)), ...findings.filter(isMinor)];
 }
 
 /** The remedy is not wrapped, because people copy commands from it. */

@@ -73,21 +73,26 @@ export function tolerates(failures: number): string {
 
 /**
  * Whether clients can write, and how many further failures the ensemble tolerates. `unreachable` are members
- * that run, but that are not known to serve. They do not count.
+ * that run, but that are not known to serve. They do not count, and neither do the `unread` ones.
  */
 export function failureToleranceWords(
   writes: Writes,
   failureTolerance: number | null,
   unreachable: readonly string[] = [],
+  unread: readonly string[] = [],
 ): HealthWords {
   if (writes === 'no') return { tone: 'bad', text: 'No quorum: clients cannot write.' };
   if (writes === 'unknown') return { tone: 'warn', text: 'It is unknown whether clients can write.' };
-  if (unreachable.length > 0) {
+  if (unreachable.length + unread.length > 0) {
     const least = Math.max(0, failureTolerance ?? 0);
     const verdict =
       least === 0 ? 'Perhaps tolerates no failure' : `Tolerates at least ${failureWords(least)}`;
     const verb = unreachable.length === 1 ? 'serves' : 'serve';
-    return { tone: 'warn', text: `${verdict}: it is unknown whether ${formatList(unreachable)} ${verb}.` };
+    const doubt =
+      unreachable.length > 0
+        ? `${formatList(unreachable)} ${verb}`
+        : `${formatList(unread)} could start again`;
+    return { tone: 'warn', text: `${verdict}: it is unknown whether ${doubt}.` };
   }
   if (failureTolerance === null || failureTolerance <= 0)
     return { tone: 'warn', text: 'Tolerates no failure: the next one can stop all writes.' };

@@ -35,17 +35,23 @@ const memberSchema = z.object({
 
 export type MemberStatus = z.infer<typeof memberSchema>;
 
+export const verdictNames = ['healthy', 'at-risk', 'failing', 'unknown'] as const;
+
+export type StatusVerdict = (typeof verdictNames)[number];
+
 /** `succession.status/1`: what `status` prints. */
 export const statusSchema = z.object({
   schema: z.literal('succession.status/1'),
   cluster: z.string(),
+  /** See docs/how-to/check-an-ensemble.md. Absent before 0.4.0. */
+  verdict: z.enum(verdictNames).optional(),
   /** As in the cluster file. Absent before 0.3.0. */
   platform: z.string().optional(),
   /** Null: no leader, or several. */
   leader: z.string().nullable(),
   /**
-   * How many further servers can fail, at least. Members do not count if they do not answer, have other data, or
-   * could not survive an election and start again. -1: no quorum, or unknown.
+   * How many further servers can fail, at least. Members do not count if they do not answer, were not read, have
+   * other data, or could not survive an election and start again. -1: no quorum, or unknown.
    */
   failureTolerance: z.int().min(-1),
   /** Whether clients can write. */

@@ -23,10 +23,11 @@ import { closedPort, silenceWords, unmonitoredWords } from './silence.js';
 import { halfGrownLines } from './standalone-wording.js';
 import { openRunWords } from './open-run.js';
 import { seesNoQuorum, unseenQuorumWords, votingMembersOf } from './lost-quorum.js';
-import type { MemberChecks } from '../../engine/contract/member-checks.js';
-import { findingBlocks, weakMembers, weaknessNotes } from './check-findings.js';
+import type { MemberChecks, MemberFinding } from '../../engine/contract/member-checks.js';
+import { findingBlocks, weakMembers, weaknessNotes, unreadMembers } from './check-findings.js';
 import type { ClusterStatus, MemberStatus } from './status-schema.js';
 import { isServerRunning } from '../../engine/contract/observation.js';
+import { verdictLine, mayServe, judgeStatus } from './verdict.js';
 
 /** The status of a cluster. During a change, the server list of the leader counts, not that of the file. */
 export function clusterStatus(
@@ -85,10 +86,11 @@ export function clusterStatus(
   };
 }
 
-/** The status with these checks. Its failure tolerance no longer counts the voters that they found weak. */
+/** The status with these checks. Its failure tolerance no longer counts the voters that they found weak, or did not read. */
 export function withChecks(status: ClusterStatus, checks: MemberChecks): ClusterStatus {
+  const uncounted = [...weakMembers(checks), ...unreadMembers(checks)];
   const weak = status.members.filter(
-    ({ address, mode }) => mode !== null && mode !== 'observer' && weakMembers(checks).includes(address),
+    ({ address, mode }) => mode !== null && mode !== 'observer' && uncounted.includes(address),
   );
   const { failureTolerance: serving } = status;
   // A client port without an answer leaves open whether a server serves. If its log shows a failure, it does not. The port
@@ -232,10 +234,17 @@ export function statusDocument(status: ClusterStatus, details = false): Document
         statusRows(status),
       ),
       list([...halfGrownNotes(status), ...serviceNotes(status)]),
-      ...(status.checks === undefined ? [] : findingBlocks(status.checks, details)),
+      ...(status.checks === undefined ? [] : findingBlocks(withoutSilent(status, status.checks), details)),
     ],
     sections: section('What to do', ...commandBlocks(status.next ?? [])),
   };
+}
+
+/** `serviceNotes` says why a host does not answer at all. */
+function withoutSilent({ members }: ClusterStatus, checks: MemberChecks): MemberChecks {
+  const isNamed = ({ code, host }: MemberFinding): boolean =>
+    code === 'not-read' && members.some(({ address, running }) => address === host && running === null);
+  return { ...checks, findings: checks.findings.filter((one) => !isNamed(one)) };
 }
 
 function statusTitle(status: ClusterStatus): string {
@@ -266,15 +275,19 @@ function statusRows(status: ClusterStatus): readonly (readonly (string | number)
 /** What every reader needs first. */
 function healthNotes(status: ClusterStatus): readonly Span[] {
   const { writes, failureTolerance, run, openRun, lockRefusal, lostLock, checks } = status;
-  const unreachable = votingMembersOf(status).filter(
-    ({ running, mode, noAnswer }) => running === true && mode === null && noAnswer !== null,
+  const unreachable = votingMembersOf(status).filter(mayServe);
+  const unread = votingMembersOf(status).filter(
+    ({ address, mode }) => mode !== null && checks !== undefined && unreadMembers(checks).includes(address),
   );
+  const verdict = verdictLine(judgeStatus(status));
   const { tone, text } = failureToleranceWords(
     writes,
     failureTolerance,
     unreachable.map(({ address }) => address),
+    unread.map(({ address }) => address),
   );
   return [
+    ...(checks === undefined ? [] : [span(verdict.tone, verdict.text)]),
     writes === 'unknown' && seesNoQuorum(status) ? span('bad', unseenQuorumWords(status)) : span(tone, text),
     ...(checks === undefined ? [] : weaknessNotes(checks)),
     ...conflictLines(status).map((line) => span('bad', line)),

@@ -20,7 +20,11 @@ import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
 import type { NotifySettings } from '../../cluster-file/cluster-keys.js';
 import type { ClusterAgents, EarlierRuns } from './cluster-agents.js';
 import type { AddressAudit } from './address-audit.js';
-import type { LocalHistory, RecoveryRequest, RecoverySurvey } from './recovery-request.js';
+import type {
+  LocalHistory,
+  RecoveryRequest,
+  RecoverySurvey,
+} from '../../servers/recovery/recovery-request.js';
 
 /** A host that a plan names. */
 export interface PlannedHost {

@@ -5,10 +5,10 @@ import * as z from 'zod';
 import { parseClusterDocument } from '../../cluster-file/cluster-document.js';
 import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
 import { absolutePath, clusterName, notifySchema } from '../../cluster-file/cluster-keys.js';
+import { isLine, lineRule, portKeys } from '../../cluster-file/server-keys.js';
 import type { Address } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
-import { isLine, lineRule, portKeys } from '../zookeeper/cluster-file/host-keys.js';
-import { securitySchema } from '../zookeeper/security/security-keys.js';
+import { securitySchema } from '../../servers/access/security-keys.js';
 
 /** RFC 1123. Such a name needs no quotes in a shell or a URL. */
 export const objectName = z

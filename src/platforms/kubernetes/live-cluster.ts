@@ -5,10 +5,10 @@ import { addressesIn } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
 import { isByTemplate } from '../../planner/stage-state.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
+import { siteObserver } from '../../servers/read/site-observer.js';
+import { syncTimeMs, tickOf } from '../../servers/site.js';
 import type { LiveCluster, ParseFile } from '../contract/live-cluster.js';
-import { syncTimeMs, tickOf } from '../zookeeper/cluster-file/cluster-file.js';
-import { zookeeperPlatform } from '../zookeeper/platform.js';
-import { recoveryTasks } from '../zookeeper/recovery/recovery-tasks.js';
+import { recoveryTasks } from '../../servers/recovery/recovery-tasks.js';
 import { actOnPod } from './actions/act-on-pod.js';
 import { podLimitMs } from './actions/pod-work.js';
 import { parseSetFile, placeOfPod, renderSetFile, type SetCluster } from './cluster-file.js';
@@ -124,7 +124,7 @@ function withResize(hosts: SetHosts, { platform, stages }: Plan): SetHosts {
 }
 
 function podPlatform(hosts: SetHosts): Platform {
-  const plain = zookeeperPlatform(hosts.cluster, hosts.transport, [], hosts.reach);
+  const plain = siteObserver(hosts.cluster, hosts.transport, hosts.reach);
   return {
     observeService: (address, signal) => plain.observeService(address, signal),
     observeHost: (address, signal, questions) =>

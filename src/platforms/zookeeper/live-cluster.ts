@@ -1,16 +1,11 @@
 import { type RunSettings, settingsFor, withSyncTime } from '../../engine/contract/settings.js';
 import type { Plan } from '../../planner/plan.js';
 import { editDocument } from '../../cluster-file/cluster-document.js';
+import { syncTimeMs, tickOf } from '../../servers/site.js';
 import type { LiveCluster, ParseFile, PlannedHost } from '../contract/live-cluster.js';
 import { clientReach } from './observe/host-view.js';
 import { transportFor } from '../../servers/connections/transport-for.js';
-import {
-  type Cluster,
-  parseClusterFile,
-  renderClusterFile,
-  syncTimeMs,
-  tickOf,
-} from './cluster-file/cluster-file.js';
+import { type Cluster, parseClusterFile, renderClusterFile } from './cluster-file/cluster-file.js';
 import { acceptsHosts, withHosts } from './cluster-file/contradictions.js';
 import { completeCluster } from './discover/complete-cluster.js';
 import { withContainerNames } from './discover/container-name.js';
@@ -40,7 +35,7 @@ import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { Transport } from '../../remote/transport.js';
 import { hostSite } from './recovery/host-site.js';
 import type { AddHosts } from './recovery/read-hosts.js';
-import { recoveryTasks } from './recovery/recovery-tasks.js';
+import { recoveryTasks } from '../../servers/recovery/recovery-tasks.js';
 import { surveyEnsemble } from './recovery/survey.js';
 import { moveTasks } from './move/move-tasks.js';
 import { surveyMoves } from './move/survey-moves.js';

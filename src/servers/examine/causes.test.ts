@@ -3,10 +3,11 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { shellScript } from '../../remote/shell-file.js';
+import { hostRemedy } from '../host/host-remedy.js';
 import { logErrorsLibrary } from '../host/shell-report.js';
 import { whyNotServing } from './causes.js';
 import { knownMessages } from './known-messages.js';
-import type { CheckedMember } from './read-server.js';
+import type { CheckedMember } from '../read/read-server.js';
 
 function errorsIn(...lines: readonly string[]): readonly string[] {
   const input = `${lines.join('\n')}\n`;
@@ -77,7 +78,7 @@ test.each([
     settings: new Map(),
     paths: { configuration: 'zoo.cfg' },
   };
-  expect(whyNotServing(member as unknown as CheckedMember)?.code).toBe(code);
+  expect(whyNotServing({ ...member, remedy: hostRemedy } as unknown as CheckedMember)?.code).toBe(code);
 });
 
 test("a load balancer's check of the quorum port is no error, and Java's own failure is one", () => {
@@ -109,5 +110,5 @@ test.each([
     settings: new Map(),
     paths: { configuration: 'zoo.cfg' },
   };
-  expect(whyNotServing(member as unknown as CheckedMember)?.code).toBe(code);
+  expect(whyNotServing({ ...member, remedy: hostRemedy } as unknown as CheckedMember)?.code).toBe(code);
 });

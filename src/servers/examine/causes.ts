@@ -11,37 +11,34 @@ import { isLoopback } from '../../model/address.js';
 import { emptyQuorumDanger } from '../../model/empty-servers.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { formatList } from '../../model/wording.js';
+import { foundOn } from './cure.js';
 import { type KnownMessage, knownMessages } from './known-messages.js';
-import { type CheckedMember, listensAt, rebuildRemedy, restartRemedy } from './read-server.js';
+import { type CheckedMember, listensAt, rebuildRemedy, hasProcess } from '../read/read-server.js';
 
 /** Null if the member serves, or if only this machine fails to reach it. */
 export function whyNotServing(read: CheckedMember): MemberFinding | null {
   const member = withPresentErrors(read);
-  const { address, service, host } = member;
-  const condition = conditionOf({ report: service, process: host.account === undefined ? 'none' : 'runs' });
+  const { service, host } = member;
+  const condition = conditionOf({ report: service, process: hasProcess(member) ? 'runs' : 'none' });
   if (condition.kind === 'serves' || service.speaksTls === true) return null;
   if (host.state === 'T')
-    return memberFinding(
-      'not-serving',
-      address,
-      'a signal has suspended its process',
-      `on ${address}, send the signal CONT to the server's process with kill`,
-    );
+    return foundOn(member, 'not-serving', 'a signal has suspended its process', { kind: 'continue-process' });
   // A limit is not the only reason for closed connections. A server also closes them if it fails to load its data, and
   // after each election if its epoch is later than the leader's (the subject `history`).
   const isExplained = (): boolean =>
     failsToStart(member) || knownErrorOf(member)?.message.subject === 'history';
   if (condition.kind === 'unreachable' && condition.obstacle === 'unusable-answer' && !isExplained())
-    return noAnswer(member);
+    return foundOn(member, 'no-answer', `its client port gives no usable answer: ${service.evidence}`, {
+      kind: 'raise-connections',
+    });
   const known = knownCause(member) ?? socketCause(member) ?? otherPortCause(member);
   if (condition.kind === 'stopped' && host.logs + host.snapshots === 0)
     // The log can still have errors about the data that are gone.
     return known === null || needsRebuild(known) ? noData(member) : known;
   if (known !== null) return known;
-  const readLog = `read the whole log of the server on ${address}`;
-  if (condition.kind === 'unreachable') return failsToStart(member) ? unknownCause(member, readLog) : null;
-  if (condition.kind !== 'stopped') return unreachedPeers(member) ?? unknownCause(member, readLog);
-  return unknownCause(member, restartRemedy(address, 'unless somebody has stopped it on purpose, start it'));
+  if (condition.kind === 'unreachable') return failsToStart(member) ? unknownCause(member, 'read-log') : null;
+  if (condition.kind !== 'stopped') return unreachedPeers(member) ?? unknownCause(member, 'read-log');
+  return unknownCause(member, 'start-server');
 }
 
 function noData({ address, paths }: CheckedMember): MemberFinding {
@@ -71,7 +68,14 @@ function withPresentErrors(member: CheckedMember): CheckedMember {
 
 function knownCause(member: CheckedMember): MemberFinding | null {
   const known = knownErrorOf(member);
-  return known && knownErrorFinding(member.address, known, known.message.remedy(member));
+  return (
+    known &&
+    knownErrorFinding(
+      member.address,
+      known,
+      member.remedy({ kind: 'known-error', message: known.message }, member),
+    )
+  );
 }
 
 /** An error in a log that explains why its server does not serve. */
@@ -80,9 +84,9 @@ export interface KnownError {
   readonly line: string;
 }
 
-export function knownErrorOf(member: CheckedMember): KnownError | null {
+function knownErrorOf(member: CheckedMember): KnownError | null {
   const { host } = withPresentErrors(member);
-  return knownErrorIn(host.error, hasStarted(member) ? 'end' : host.account === undefined ? 'wait' : 'none');
+  return knownErrorIn(host.error, hasStarted(member) ? 'end' : hasProcess(member) ? 'none' : 'wait');
 }
 
 /** `unfit`: what the state of the server rules out, as in `KnownMessage.explains`. */
@@ -117,38 +121,28 @@ function partsWith(line: string, pattern: RegExp): readonly string[] {
 }
 
 function otherPortCause(member: CheckedMember): MemberFinding | null {
-  const { address, settings, ports, paths } = member;
+  const { settings, ports, paths } = member;
   const named = Number(settings.get('clientPort'));
   if (listensAt(member, named).length === 0 || listensAt(member, ports.clientPort).length > 0) return null;
   const seen = `it listens for clients at port ${named}, and Succession asks port ${ports.clientPort}`;
-  const remedy = `correct clientPort in ${paths.configuration} and restart it, or correct the port in the cluster file`;
-  return memberFinding('not-serving', address, seen, remedy);
+  const edit = `correct clientPort in ${paths.configuration} and restart it, or correct the port in the cluster file`;
+  return foundOn(member, 'not-serving', seen, { kind: 'correct-address', edit });
 }
 
-function socketCause({ address, host, ports, shell, paths }: CheckedMember): MemberFinding | null {
-  const addresses = listensAt({ host }, ports.electionPort);
+function socketCause(member: CheckedMember): MemberFinding | null {
+  const { ports, shell, paths } = member;
+  const addresses = listensAt(member, ports.electionPort);
   // In a lab, all servers have addresses of the loopback.
   if (addresses.length === 0 || !addresses.every(isLoopback) || isLoopback(shell.dial)) return null;
   const seen = `its election port ${ports.electionPort} listens only at a loopback address, which no other member reaches`;
-  const remedy = `correct the line for ${shell.dial} in /etc/hosts, or set quorumListenOnAllIPs=true in ${paths.configuration}. Then restart it`;
-  return memberFinding('not-serving', address, seen, remedy);
-}
-
-function noAnswer({ address, service, settings, paths }: CheckedMember): MemberFinding {
-  const limit = settings.get('maxClientCnxns') ?? '60';
-  const remedy = `if that names no cause, count its connections: a server closes those above maxClientCnxns=${limit} from one address, and above maxCnxns in all. Close some, or raise the limit in ${paths.configuration}`;
-  return memberFinding(
-    'no-answer',
-    address,
-    `its client port gives no usable answer: ${service.evidence}`,
-    remedy,
-  );
+  const edit = `correct the line for ${shell.dial} in /etc/hosts, or set quorumListenOnAllIPs=true in ${paths.configuration}. Then restart it`;
+  return foundOn(member, 'not-serving', seen, { kind: 'correct-address', edit });
 }
 
 /** `QuorumCnxManager.connectOne`. The exception tells a stopped peer from a network that drops packets. */
-function unreachedPeers({ address, host }: CheckedMember): MemberFinding | null {
+function unreachedPeers(member: CheckedMember): MemberFinding | null {
   const last = new Map(
-    host.error.flatMap((line) => {
+    member.host.error.flatMap((line) => {
       const peer = /Cannot open (?:secure )?channel to \d+ at election address (\S+)/.exec(line)?.[1];
       return peer === undefined ? [] : [[peer.replace(/^\//, ''), line] as const];
     }),
@@ -156,16 +150,9 @@ function unreachedPeers({ address, host }: CheckedMember): MemberFinding | null 
   if (last.size === 0) return null;
   const lines = [...last.values()];
   const peers = formatList([...last].map(([peer, line]) => `${peer} (${obstacleIn(line)})`));
-  const remedy = lines.every((line) => line.includes('Connection refused'))
-    ? 'start those servers, but only if they still have their data. If they run, compare these ports with their own server lines'
-    : 'check that these addresses are right, that the hosts run, and that the network lets this member reach them';
-  return memberFinding(
-    'waits-for-others',
-    address,
-    `it has no leader, and its last attempts to connect to ${peers} have failed`,
-    remedy,
-    lines.slice(-1),
-  );
+  const kind = lines.every((line) => line.includes('Connection refused')) ? 'start-peers' : 'reach-peers';
+  const seen = `it has no leader, and its last attempts to connect to ${peers} have failed`;
+  return foundOn(member, 'waits-for-others', seen, { kind }, lines.slice(-1));
 }
 
 /** Java's exceptions for a failed connection, each with its words in a finding. */
@@ -183,11 +170,9 @@ function obstacleIn(line: string): string {
 /** So many errors fit on a screen. */
 const shownErrors = 3;
 
-function unknownCause(
-  { address, host: { account, logSource, error } }: CheckedMember,
-  remedy: Remedy,
-): MemberFinding {
-  const isStopped = account === undefined;
+function unknownCause(member: CheckedMember, kind: 'read-log' | 'start-server'): MemberFinding {
+  const { logSource, error } = member.host;
+  const isStopped = !hasProcess(member);
   // A warning never ends a server.
   const lines = error.filter((line) => !isStopped || !/\bWARN\b/.test(line)).slice(-shownErrors);
   const evidence =
@@ -197,5 +182,5 @@ function unknownCause(
         ? `${logSource} has no error since the server last started or served`
         : `Succession knows none of the errors in ${logSource}. The last ones follow, and they can be unrelated`;
   const seen = `${isStopped ? 'it is stopped, and ' : ''}the cause is not known: ${evidence}`;
-  return memberFinding('cause-unknown', address, seen, remedy, lines);
+  return foundOn(member, 'cause-unknown', seen, { kind }, lines);
 }

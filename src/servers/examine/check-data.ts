@@ -7,6 +7,12 @@ import {
   unchecked,
   isDefect,
 } from '../../engine/contract/member-checks.js';
+import {
+  notApplicable,
+  notAvailable,
+  type CheckVerdict,
+  verdictFrom,
+} from '../../engine/contract/verdict.js';
 import { compareVersions } from '../../model/change/upgrade.js';
 import type { Damage } from '../../planner/recovery/recovery.js';
 import type { HostReach } from '../host/run-script.js';
@@ -15,33 +21,35 @@ import { newestFirst } from '../disk/disk-files.js';
 import { hostDisk, type HostDisk } from '../disk/host-disk.js';
 import { readDisk } from '../disk/read-disk.js';
 import { largeTransactionFindings } from './large-transactions.js';
-import { type CheckedMember, rebuildRemedy } from './read-server.js';
+import { type CheckedMember, rebuildRemedy, hasProcess } from '../read/read-server.js';
 import { ignoresSuffixSince, suffixedLogs } from '../disk/suffixed-logs.js';
 import { formatList } from '../../model/wording.js';
 
 /** `version`: that of the member. For one that does not serve, that of another member, or null. Read-only. */
-export async function dataFindings(
+export async function dataVerdict(
   hosts: HostReach,
   member: CheckedMember,
   { depth, say }: Pick<ExamRequest, 'depth' | 'say'>,
   version: string | null,
-): Promise<readonly MemberFinding[]> {
+): Promise<CheckVerdict> {
   const { address, host, paths, shell } = member;
-  const canRead = host.account === undefined ? host.logs + host.snapshots > 0 : host.access !== undefined;
-  if (!canRead) return [];
+  if (!hasProcess(member) && (depth !== 'every-disk' || host.logs + host.snapshots === 0))
+    return notApplicable;
+  if (hasProcess(member) && host.access === undefined) return notAvailable;
   const disk = await hostDisk(hosts, { address, paths, ...shell });
-  const notRead = (reason: string): readonly MemberFinding[] => [
-    unchecked('damaged-data', address, reason, 'check these files with `succession status --deep`'),
-  ];
+  const notRead = (reason: string): CheckVerdict =>
+    verdictFrom([
+      unchecked('damaged-data', address, reason, 'check these files with `succession status --deep`'),
+    ]);
   if (disk.kind === 'unknown') return notRead(disk.reason);
   const reading = await readDisk(disk, { transfer: depth === 'every-disk' ? 'as-needed' : 'never', say });
   if (reading.kind === 'unknown') return notRead(reading.reason);
   const ofDamage = damageFindings(member, reading, version);
-  return [
+  return verdictFrom([
     ...ofDamage,
     ...(ofDamage.some(isDefect) ? [] : suffixFindings(member, disk, reading, version)),
     ...largeTransactionFindings(member, reading.longestBytes),
-  ];
+  ]);
 }
 
 function suffixFindings(
@@ -66,7 +74,7 @@ function damageFindings(
   { damage, brokenFiles, files, history, laterStrays }: DiskContent,
   version: string | null,
 ): readonly MemberFinding[] {
-  const isStopped = host.account === undefined;
+  const isStopped = !hasProcess({ host });
   const folders = [...new Set([paths.data, paths.log])].map((folder) => `${folder}/version-2`).join(' and ');
   const defect = (seen: string): readonly MemberFinding[] => [
     memberFinding('damaged-data', address, `in ${folders}, ${seen}`, rebuildRemedy(address)),

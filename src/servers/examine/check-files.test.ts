@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import type { Transport } from '../../remote/transport.js';
-import { keyFileFindings } from './check-files.js';
-import type { CheckedMember } from './read-server.js';
+import type { CheckedMember } from '../read/read-server.js';
+import { keyFileVerdict } from './check-files.js';
 
 test.each([
   ['keyStore', 31, []],
@@ -17,14 +17,14 @@ test.each([
   };
   const member = {
     address: 'zk1',
-    host: { access: { kind: 'good' } },
+    host: { account: 'zookeeper', access: { kind: 'good' } },
     settings: new Map([
       ['sslQuorum', 'true'],
       [`ssl.quorum.${store}.location`, '/store.pem'],
     ]),
     shell: { dial: 'zk1', script: () => '' },
   } as unknown as CheckedMember;
-  expect(await keyFileFindings({ transport, signal: new AbortController().signal }, member)).toMatchObject(
-    findings,
-  );
+  expect(
+    (await keyFileVerdict({ transport, signal: new AbortController().signal }, member)).findings,
+  ).toMatchObject(findings);
 });

@@ -1,10 +1,17 @@
 // Checks key stores and login files with java/CheckFiles.java. Their content stays on the host.
 
 import { memberFinding, type MemberFinding, unchecked } from '../../engine/contract/member-checks.js';
+import {
+  notApplicable,
+  notAvailable,
+  type CheckVerdict,
+  verdictFrom,
+} from '../../engine/contract/verdict.js';
 import { countWords } from '../../model/wording.js';
 import type { HostReach } from '../host/run-script.js';
 import { askJava, type FileResult, pathIn, storeFields } from '../java/ask-java.js';
-import { type CheckedMember, isSettingOn, restartRemedy } from './read-server.js';
+import { type CheckedMember, isSettingOn, restartRemedy, hasProcess } from '../read/read-server.js';
+import { foundOn } from './cure.js';
 
 /** A request to the program, and what its answer means. */
 interface FileRequest {
@@ -15,21 +22,20 @@ interface FileRequest {
 const limitMs = 10_000;
 
 /** Checks the files of a running server. It starts Java only if there is something to check. */
-export async function keyFileFindings(
-  hosts: HostReach,
-  member: CheckedMember,
-): Promise<readonly MemberFinding[]> {
+export async function keyFileVerdict(hosts: HostReach, member: CheckedMember): Promise<CheckVerdict> {
   const { address, host } = member;
   const requests = keyRequests(member);
-  if (requests.length === 0 || host.access === undefined) return [];
+  if (!hasProcess(member)) return notApplicable;
+  if (requests.length === 0) return verdictFrom([]);
+  if (host.access === undefined) return notAvailable;
   const asked = requests.map(({ fields }) => fields);
   const answer = await askJava(hosts, member, asked, limitMs);
   if (answer.kind === 'known')
-    return answer.results.flatMap((result, index) => requests[index]?.judge(result) ?? []);
+    return verdictFrom(answer.results.flatMap((result, index) => requests[index]?.judge(result) ?? []));
   const seen = `the server's Java could not check its files: ${answer.reason}`;
-  return [
+  return verdictFrom([
     unchecked('key-store', address, seen, `let ${host.account} run Java and create a temporary folder`),
-  ];
+  ]);
 }
 
 /** The prefixes of the stores that a server with these settings loads. */
@@ -81,14 +87,12 @@ function storeRequest(member: CheckedMember, store: string, path: string): FileR
 }
 
 function unusable(
-  { address, host }: CheckedMember,
+  member: CheckedMember,
   key: string,
   path: string,
   { kind, text }: FileResult,
 ): readonly MemberFinding[] {
   if (kind === 'good') return [];
-  const seen = `its account ${host.account} can't load ${path} (${key}): ${text}`;
-  return [
-    memberFinding('key-store', address, seen, `restore ${path}, or correct its owner, mode or password`),
-  ];
+  const seen = `its account ${member.host.account} can't load ${path} (${key}): ${text}`;
+  return [foundOn(member, 'key-store', seen, { kind: 'restore-store', path })];
 }

@@ -1,16 +1,9 @@
 // Runs the checks of the members. A platform reads its hosts, and adds the checks that only it can make.
 
-import { serverReach } from '../../clients/zookeeper/access.js';
-import { statNode } from '../../clients/zookeeper/client.js';
-import { withConnection } from '../../clients/zookeeper/connection.js';
-import { sendFourLetterWord } from '../../clients/zookeeper/four-letter.js';
-import { parseServerAnswer, type ServerAnswer } from '../../clients/zookeeper/four-letter-answers.js';
-import { type ExamRequest, nothingFound } from '../../engine/contract/examination.js';
+import type { ExamRequest, Examination } from '../../engine/contract/examination.js';
 import {
   isDefect,
-  type MemberChecks,
   type MemberFinding,
-  unchecked,
   weakensMember,
   withClusterFile,
   worstFirst,
@@ -18,49 +11,91 @@ import {
   withRemedy,
 } from '../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
-import { leadersOf, type Services } from '../../engine/observe/cluster-snapshot.js';
+import {
+  type ByMember,
+  unreadVerdict,
+  checksOfDepth,
+  type ExamDepth,
+  type CheckVerdict,
+  findingsIn,
+  type Verdicts,
+  type CheckName,
+} from '../../engine/contract/verdict.js';
+import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { pause } from '../../remote/pause.js';
-import { withLimit } from '../../time/limit.js';
-import { whyNotServing } from './causes.js';
-import { dataFindings } from './check-data.js';
-import { keyFileFindings } from './check-files.js';
-import { peerFindings, type PeerLine } from './peer-ports.js';
-import type { CheckedMember } from './read-server.js';
-import { type EnsembleRule, ruleFindings } from './rules.js';
-import { compareData } from './same-data.js';
-import { otherHistoryFindings, type HistoryPorts } from './other-history.js';
-import { confirmedFindings, type LookResult } from './two-looks.js';
+import type { KnownHost } from '../host/run-script.js';
+import { dataVerdict } from './check-data.js';
+import { keyFileVerdict } from './check-files.js';
+import { dataPortsOf } from './data-ports.js';
+import { watchAnswers, unlessLost } from './lost-answers.js';
+import { type PeerLine, peerCheck } from './peer-ports.js';
+import { type CheckedMember, hasProcess } from '../read/read-server.js';
+import { type EnsembleRule, eachMember, ruleVerdicts, type MemberAnswers, membersRead } from './rules.js';
+import { compareData, sameDataVerdicts } from './same-data.js';
+import { type HistoryPorts, historyCheck } from './other-history.js';
+import { joinLooks, type MemberState, unreadIn, type Look } from './two-looks.js';
 
 /** What a platform gives to the checks. `Member` has what its own checks need too. */
 export interface MemberSource<Member extends CheckedMember> extends HistoryPorts {
   /** Reads the host, and its log only if the server does not serve. A second look must read everything anew. */
   readonly readMember: (
     service: ServiceObservation,
-    look: Look,
-  ) => Promise<(Member & { kind: 'known' }) | HostUnknown>;
+    look: 'first' | 'second',
+  ) => Promise<KnownHost<Member> | HostUnknown>;
   /** The members that this one connects to, as its server list names them. */
   readonly peersOf: (member: Member) => readonly PeerLine[];
   /** The platform's own checks. */
   readonly rules: readonly EnsembleRule<Member>[];
 }
 
-type Look = 'first' | 'second';
-
 /** A running server changes its files, and an election changes its answers. Most of that takes less than this. */
 const confirmAfterMs = 500;
 
-/** Read-only, except that it opens and closes sessions. A defect gets a second look. */
+/** `answers`: those of the last look. */
+export interface CheckedMembers<Member> extends Pick<Examination, 'checks' | 'verdicts'> {
+  readonly answers: readonly MemberAnswers<Member>[];
+}
+
+/** Read-only, except that it opens and closes sessions. A defect gets a second look, and so does an unread member that serves. */
 export async function checkMembers<Member extends CheckedMember>(
   source: MemberSource<Member>,
   request: ExamRequest,
-): Promise<MemberChecks> {
-  const checks = await confirmedChecks(source, request);
-  const findings = withoutHarmfulAdvice(checks.findings).map((finding) =>
-    withClusterFile(finding, request.clusterFile ?? ''),
+): Promise<CheckedMembers<Member>> {
+  const { depth, clusterFile = '' } = request;
+  let answers = await readAll(source, request, 'first');
+  let look = await judgeAll(source, request, answers);
+  const unread = unreadIn(look);
+  const isInDoubt =
+    findingsIn(look.verdicts).some(isDefect) ||
+    answers.asked.some(({ service }) => service.mode !== null && unread.includes(service.address));
+  if (depth !== 'causes' && isInDoubt && !source.signal.aborted) {
+    await pause(confirmAfterMs, source.signal);
+    const again = await readAll(source, request, 'second');
+    look = joinLooks(look, await judgeAll(source, request, again));
+    answers = {
+      ...again,
+      asked: again.asked.map((one, index) =>
+        one.reading.kind === 'known' ? one : (answers.asked[index] ?? one),
+      ),
+    };
+  }
+  const { verdicts, dataCompared } = look;
+  const findings = withoutHarmfulAdvice(withoutExplained(shownFindings(verdicts, depth))).map((finding) =>
+    withClusterFile(finding, clusterFile),
   );
-  return { ...checks, findings };
+  return {
+    checks: { isDeep: checksOfDepth(depth).includes('data'), dataCompared, findings },
+    verdicts,
+    answers: answers.asked,
+  };
+}
+
+function shownFindings(verdicts: Verdicts, depth: ExamDepth): readonly MemberFinding[] {
+  const { service = new Map(), ...others } = verdicts;
+  if (depth === 'causes') return [...findingsIn({ service }), ...findingsIn(others).filter(weakensMember)];
+  return worstFirst(findingsIn(verdicts));
 }
 
 /** The commands of the other checks start or rebuild a member. */
@@ -73,151 +108,94 @@ function withoutHarmfulAdvice(findings: readonly MemberFinding[]): readonly Memb
   });
 }
 
-async function confirmedChecks<Member extends CheckedMember>(
-  source: MemberSource<Member>,
-  request: ExamRequest,
-): Promise<MemberChecks> {
-  const first = await lookOnce(source, request, 'first');
-  if (request.depth === 'causes' || !first.checks.findings.some(isDefect)) return first.checks;
-  await pause(confirmAfterMs, source.signal);
-  const second = await lookOnce(source, request, 'second');
-  // A look that the time limit has cut short refutes nothing.
-  if (source.signal.aborted) return first.checks;
-  return { ...second.checks, findings: worstFirst(confirmedFindings(first, second)) };
+/** `services`: of all members. `asked`: the members whose hosts this depth reads. */
+interface Answers<Member> {
+  readonly services: Services;
+  readonly asked: readonly MemberAnswers<Member>[];
 }
 
-async function lookOnce<Member extends CheckedMember>(
+async function readAll<Member extends CheckedMember>(
   source: MemberSource<Member>,
-  request: ExamRequest,
-  look: Look,
-): Promise<LookResult> {
-  const services = await observeAll(source, request.members);
-  const absent = [...services.values()].filter(({ mode }) => mode === null);
-  const asked = request.depth === 'causes' ? absent : [...services.values()];
-  const answers = await Promise.all(asked.map((service) => source.readMember(service, look)));
-  return {
-    checks: await checkAnswers(source, request, services, answers),
-    unread: answers.flatMap(({ kind, address }) => (kind === 'unknown' ? [address] : [])),
-    uncompared: leadersOf(services).length === 1 ? [] : absent.map(({ address }) => address),
-  };
+  { depth, members }: ExamRequest,
+  look: 'first' | 'second',
+): Promise<Answers<Member>> {
+  const services = await dataPortsOf(source).observe(members);
+  const asked = [...services.values()]
+    .filter(({ mode }) => depth !== 'causes' || mode === null)
+    .map(async (service) => ({ service, reading: await source.readMember(service, look) }));
+  return { services, asked: await Promise.all(asked) };
 }
 
-async function observeAll(
-  { observeService }: HistoryPorts,
-  addresses: readonly Address[],
-): Promise<Services> {
-  return new Map((await Promise.all(addresses.map(observeService))).map((one) => [one.address, one]));
-}
-
-async function checkAnswers<Member extends CheckedMember>(
+async function judgeAll<Member extends CheckedMember>(
   source: MemberSource<Member>,
   request: ExamRequest,
-  services: Services,
-  answers: readonly ((Member & { kind: 'known' }) | HostUnknown)[],
-): Promise<MemberChecks> {
+  answers: Answers<Member>,
+): Promise<Look> {
   const { depth } = request;
-  const members = answers.flatMap((answer): Member[] => (answer.kind === 'known' ? [answer] : []));
-  const running = members.filter(({ host }) => host.account !== undefined);
-  const ofHistory =
-    depth === 'hosts'
-      ? Promise.resolve([])
-      : otherHistoryFindings(source, members, [...services.values()], depth);
-  const ofHosts = ruleFindings(members, source.rules, request);
-  const causes = members.flatMap((member) => whyNotServing(member) ?? []);
-  if (depth === 'causes')
-    return {
-      isDeep: false,
-      dataCompared: 'nothing',
-      findings: withoutExplained([...causes, ...[...(await ofHistory), ...ofHosts].filter(weakensMember)]),
-    };
-  const ofProbes = Promise.all([
-    ...running.map((member) => keyFileFindings(source, member)),
-    peerFindings(source, running),
-  ]).then((found) => found.flat());
-  if (depth === 'hosts') return { ...nothingFound.checks, findings: [...ofHosts, ...(await ofProbes)] };
-  const withoutDigests = running.filter(({ settings }) => settings.get('digest.enabled') === 'false');
+  const { services, asked } = answers;
+  const members = membersRead(asked);
+  const running = members.filter(hasProcess);
+  const wanted: readonly CheckName[] = depth === 'causes' ? ['history'] : checksOfDepth(depth);
+  const probe = async (name: CheckName, check: Probe<Member>): Promise<Verdicts> =>
+    wanted.includes(name) ? { [name]: await runProbe(source, answers, check) } : {};
+  const withoutDigests = running.flatMap(({ address, settings }) =>
+    settings.get('digest.enabled') === 'false' ? [address] : [],
+  );
   const anyVersion = members.find(({ service }) => service.version !== null)?.service.version ?? null;
-  const [data, ...ofFiles] = await Promise.all([
-    compareData(
-      {
-        observe: (addresses) => observeAll(source, addresses),
-        touch: (address) => touch(source, address),
-        askSrvr: (address) => askSrvr(source, address),
-        hasConfigNode: (address) => hasConfigNode(source, address),
-      },
-      services,
-      withoutDigests.map(({ address }) => address),
-    ),
-    ofProbes,
-    ...{ quick: [], deep: running, 'every-disk': members }[depth].map((member) =>
-      dataFindings(source, member, request, member.service.version ?? anyVersion),
+  const [data, ...probed] = await Promise.all([
+    wanted.includes('same-data') ? compareData(dataPortsOf(source), services, withoutDigests) : null,
+    probe('history', (ports) => historyCheck(ports, members, [...services.values()], depth)),
+    probe('key-files', (ports) => (member) => keyFileVerdict(ports, member)),
+    probe('peers', (ports) => peerCheck(ports, running)),
+    probe(
+      'data',
+      (ports) => (member) => dataVerdict(ports, member, request, member.service.version ?? anyVersion),
     ),
   ]);
-  const findings = withoutExplained([
-    ...(await ofHistory),
-    ...data.findings,
-    ...ofHosts,
-    ...ofFiles.flat(),
-    ...causes,
-    ...answers.flatMap((one) =>
-      one.kind === 'unknown' ? unreadFindings(one, services, source.signal.aborted) : [],
-    ),
-  ]);
-  return {
-    isDeep: depth !== 'quick',
-    dataCompared: data.dataCompared,
-    findings: worstFirst(findings),
+  const verdicts = [...probed, data === null ? {} : { 'same-data': sameDataVerdicts(data, services) }].reduce(
+    (all, more) => Object.assign(all, more),
+    ruleVerdicts(asked, source.rules, request),
+  );
+  const states = new Map(asked.map((one) => [one.service.address, stateOf(one)]));
+  return { verdicts, states, dataCompared: data?.dataCompared ?? 'nothing' };
+}
+
+function stateOf({ service, reading }: MemberAnswers<CheckedMember>): MemberState {
+  if (reading.kind === 'unknown') return reading.obstacle === 'stopped' ? 'stopped' : 'unknown';
+  if (!hasProcess(reading)) return 'stopped';
+  return service.mode === null ? 'runs' : 'serves';
+}
+
+/** A check that asks the hosts or servers itself. */
+type Probe<Member extends CheckedMember> = (
+  ports: MemberSource<Member>,
+) => (member: Member) => Promise<CheckVerdict>;
+
+async function runProbe<Member extends CheckedMember>(
+  source: MemberSource<Member>,
+  { services, asked }: Answers<Member>,
+  probe: Probe<Member>,
+): Promise<ByMember> {
+  const members = membersRead(asked);
+  const silent = new Map<Address, string>();
+  const observeService = async (address: Address): Promise<ServiceObservation> => {
+    const now = await source.observeService(address);
+    if (now.mode === null && services.get(address)?.mode !== null) silent.set(address, now.evidence);
+    return now;
   };
+  const hosts = members.map(({ address, shell: { dial } }) => ({ address, dial }));
+  const { result, lost } = await watchAnswers({ ...source, observeService }, hosts, (ports) =>
+    Promise.all(members.map(probe(ports))),
+  );
+  const verdicts = eachMember(
+    asked,
+    (member) => result[members.indexOf(member)] ?? unreadVerdict('it has no result'),
+  );
+  return unlessLost(verdicts, new Map([...silent, ...lost]));
 }
 
 /** If a member has a defect, that is the cause of which its log says nothing. */
 function withoutExplained(findings: readonly MemberFinding[]): readonly MemberFinding[] {
   const defective = findings.filter(weakensMember).map(({ host }) => host);
   return findings.filter(({ code, host }) => code !== 'cause-unknown' || !defective.includes(host));
-}
-
-async function touch(
-  { reach, signal: stop }: Pick<MemberSource<CheckedMember>, 'reach' | 'signal'>,
-  address: Address,
-): Promise<void> {
-  await withLimit({ limitMs: 3000, stop }, ({ signal }) =>
-    withConnection({ ...serverReach(reach, address), signal }, () => Promise.resolve()),
-  ).catch(() => undefined);
-}
-
-async function hasConfigNode(
-  { reach, signal: stop }: Pick<MemberSource<CheckedMember>, 'reach' | 'signal'>,
-  address: Address,
-): Promise<boolean> {
-  const stat = await withLimit({ limitMs: 3000, stop }, ({ signal }) =>
-    withConnection({ ...serverReach(reach, address), signal }, (connection) =>
-      statNode(connection, '/zookeeper/config'),
-    ),
-  ).catch(() => null);
-  return stat !== null;
-}
-
-async function askSrvr(
-  { reach, signal }: Pick<MemberSource<CheckedMember>, 'reach' | 'signal'>,
-  member: Address,
-): Promise<ServerAnswer | null> {
-  const { address, port, access } = serverReach(reach, member);
-  const answer = await sendFourLetterWord(address, port, 'srvr', { timeoutMs: 2000, signal, access });
-  const parsed = answer.kind === 'answered' ? parseServerAnswer(answer.text) : null;
-  return parsed?.kind === 'parsed' ? parsed.value : null;
-}
-
-/** Every command reports a host that does not answer at all. But the time can also end before a host that answers is read. */
-function unreadFindings(
-  { address, obstacle, reason }: HostUnknown,
-  services: Services,
-  isOutOfTime: boolean,
-): readonly MemberFinding[] {
-  if (obstacle === 'script-failed')
-    return [unchecked('files-differ', address, reason, 'let the account of ssh.user read its files')];
-  const service = services.get(address);
-  const isOutside = service?.mode === null && leadersOf(services).length === 1;
-  if (obstacle !== 'no-answer' || !(isOutOfTime || (isOutside && service.port === 'open'))) return [];
-  const code = isOutside ? 'newer-data' : 'files-differ';
-  return [unchecked(code, address, `its files were not read: ${reason}`, 'repeat the command')];
 }

@@ -1,30 +1,33 @@
-// Checks the data folders of a running server: rights, epoch files and snapshots. Pure.
+// Checks the data folders of a server: rights, epoch files and snapshots. Pure.
 
 import { memberFinding, type MemberFinding, unchecked } from '../../engine/contract/member-checks.js';
 import { trustsEmptyKey } from '../../model/change/release-notes.js';
 import { compareVersions, needsSnapshotSince } from '../../model/change/upgrade.js';
 import { quote } from '../../remote/quote.js';
-import { type CheckedMember, isSettingOn, rebuildRemedy } from './read-server.js';
+import { type CheckedMember, isSettingOn, rebuildRemedy, hasProcess } from '../read/read-server.js';
+import { foundOn } from './cure.js';
 
-export function accessFindings({
-  address,
-  host: { access, account = '', user },
-  paths,
-}: CheckedMember): MemberFinding[] {
+export function accessFindings(member: CheckedMember): MemberFinding[] {
+  const { address } = member;
+  const { access, formerAccount = '', account = formerAccount, user } = member.host;
   if (access === undefined) {
+    if (!hasProcess(member)) return [];
     const seen = `${user} can't act as ${account}, so it is not known whether the server can use its files`;
     return [unchecked('data-unwritable', address, seen, 'set ssh.sudo in the cluster file')];
   }
   const { kind, path } = access;
   if (kind === 'good') return [];
   if (kind === 'file') {
-    const remedy = `let ${account} read it: chown ${account} ${quote(path)}, and check its mode`;
-    return [memberFinding('files-differ', address, `its account ${account} can't read ${path}`, remedy)];
+    const edit = `let ${account} read it: chown ${account} ${quote(path)}, and check its mode`;
+    return [
+      foundOn(member, 'files-differ', `its account ${account} can't read ${path}`, {
+        kind: 'restore-file',
+        edit,
+      }),
+    ];
   }
   const seen = `its account ${account} can't ${kind === 'folder' ? 'write to' : 'use'} ${path}`;
-  const folders = [...new Set([paths.data, paths.log])].map((folder) => quote(folder)).join(' ');
-  const remedy = `run chown -R ${account} ${folders} && chmod -R u+rwX ${folders}, and check that the disk is not mounted read-only`;
-  return [memberFinding('data-unwritable', address, seen, remedy)];
+  return [foundOn(member, 'data-unwritable', seen, { kind: 'give-data', account })];
 }
 
 /**
@@ -38,7 +41,7 @@ export function epochFileFindings({
   paths,
 }: CheckedMember): MemberFinding[] {
   const { currentEpoch, acceptedEpoch } = host;
-  if (mode === 'standalone' || [currentEpoch, acceptedEpoch].includes('unreadable')) return [];
+  if (mode === 'standalone') return [];
   const defect = (seen: string): MemberFinding[] => [
     memberFinding('epoch-files', address, `in ${paths.data}/version-2, ${seen}`, rebuildRemedy(address)),
   ];
@@ -62,7 +65,9 @@ export function logFolderFindings({
   return [memberFinding('damaged-data', address, seen, remedy)];
 }
 
-export function openLogFindings({ address, host: { openLog }, paths }: CheckedMember): MemberFinding[] {
+export function openLogFindings(member: CheckedMember): MemberFinding[] {
+  const { address, paths } = member;
+  const { openLog } = member.host;
   const [lost] = openLog;
   if (lost === undefined || openLog.some(({ kind }) => kind === 'found')) return [];
   if (lost.path.endsWith(' (deleted)')) {
@@ -70,8 +75,8 @@ export function openLogFindings({ address, host: { openLog }, paths }: CheckedMe
     return [memberFinding('damaged-data', address, seen, rebuildRemedy(address))];
   }
   const seen = `the server writes to ${lost.path}, but its next start reads ${paths.log}/version-2`;
-  const remedy = `set dataDir and dataLogDir in ${paths.configuration} to the folders that the server uses`;
-  return [memberFinding('files-differ', address, seen, remedy)];
+  const edit = `set dataDir and dataLogDir in ${paths.configuration} to the folders that the server uses`;
+  return [foundOn(member, 'files-differ', seen, { kind: 'restore-file', edit })];
 }
 
 export function snapshotFindings(member: CheckedMember): MemberFinding[] {
@@ -87,10 +92,11 @@ export function snapshotFindings(member: CheckedMember): MemberFinding[] {
   return [memberFinding('no-snapshot', address, seen, remedy)];
 }
 
-export function temporaryFindings({ address, host: { disk } }: CheckedMember): MemberFinding[] {
-  const place = disk.find(({ folder, type }) => /^(?:\/var)?\/tmp\//.test(folder) || type === 'tmpfs');
+export function temporaryFindings(member: CheckedMember): MemberFinding[] {
+  const place = member.host.disk.find(
+    ({ folder, type }) => /^(?:\/var)?\/tmp\//.test(folder) || type === 'tmpfs',
+  );
   if (place === undefined) return [];
   const seen = `its data are in ${place.folder}, which a reboot or a cleaning job can empty`;
-  const remedy = 'move dataDir and dataLogDir to a permanent folder, such as /var/lib/zookeeper';
-  return [memberFinding('data-in-tmp', address, seen, remedy)];
+  return [foundOn(member, 'data-in-tmp', seen, { kind: 'move-data' })];
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { hostRemedy } from '../host/host-remedy.js';
 import { spaceFindings } from './disk-full.js';
-import type { CheckedMember } from './read-server.js';
+import type { CheckedMember } from '../read/read-server.js';
 
 const MB = 1024 ** 2;
 
@@ -17,7 +18,7 @@ function found(
   }));
   const host = { disk, snapshotBytes: 9 * MB, backups: ['/a/succession-backup'] };
   const member = { address: 'zk1', host, settings: new Map(Object.entries(settings)) };
-  return spaceFindings(member as unknown as CheckedMember);
+  return spaceFindings({ ...member, remedy: hostRemedy } as unknown as CheckedMember);
 }
 
 test('the next log takes one block of preAllocSize', () => {

@@ -1,33 +1,29 @@
 // Whether a running server has room for its next snapshot and log. Pure.
 
 import type { CheckCode } from '../../engine/contract/check-codes.js';
-import { type MemberFinding, memberFinding } from '../../engine/contract/member-checks.js';
+import type { MemberFinding } from '../../engine/contract/member-checks.js';
 import { bytesWords } from '../../model/wording.js';
-import { lackingSpace, lackWords, logBlockBytes, spaceRemedy } from './free-space.js';
-import type { CheckedMember } from './read-server.js';
+import { foundOn } from './cure.js';
+import { lackingSpace, lackWords, logBlockBytes } from './free-space.js';
+import type { CheckedMember } from '../read/read-server.js';
 
 /** A disk is low below this share of its size, unless it still has room for many snapshots. */
 const low = { share: 0.1, snapshots: 20, leastBytes: 5 * 1024 ** 3 };
 const leastInodes = 10;
 
 /** A server can write a snapshot when it joins, and then begins a new log. */
-export function spaceFindings({ address, host, settings }: CheckedMember): readonly MemberFinding[] {
-  const { disk, snapshotBytes, backups } = host;
+export function spaceFindings(member: CheckedMember): readonly MemberFinding[] {
+  const { disk, snapshotBytes } = member.host;
   const [data, log = data] = disk;
   if (data === undefined || log === undefined) return [];
   const lacking = lackingSpace([
     { ...data, bytes: snapshotBytes },
-    { ...log, bytes: logBlockBytes(settings) },
+    { ...log, bytes: logBlockBytes(member.settings) },
   ]);
   return (data.device === log.device ? [data] : [data, log]).flatMap((space) => {
     const { folder, freeBytes, totalBytes, freeInodes } = space;
     const found = (code: CheckCode, seen: string): MemberFinding =>
-      memberFinding(
-        code,
-        address,
-        seen,
-        `${spaceRemedy(folder, backups)}. Remove old snapshots and logs only with zkCleanup.sh`,
-      );
+      foundOn(member, code, seen, { kind: 'free-space', folder });
     if (freeInodes < leastInodes) return found('disk-full', `${folder} has no free inodes`);
     const lack = lacking.find(({ device }) => device === space.device);
     if (lack !== undefined) return found('disk-full', lackWords(lack, 'the next snapshot and log need'));

@@ -1,7 +1,7 @@
 // Whether the other members can ask a voter for its vote. That it serves shows only that its old connections live. Pure.
 
 import { memberFinding, type MemberFinding } from '../../engine/contract/member-checks.js';
-import { type CheckedMember, listensAt, restartRemedy } from './read-server.js';
+import { type CheckedMember, listensAt, restartRemedy } from '../read/read-server.js';
 import { formatList } from '../../model/wording.js';
 import { quorumOf } from '../../model/ensemble.js';
 

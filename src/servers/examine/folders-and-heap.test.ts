@@ -1,14 +1,19 @@
 import { expect, test } from 'vitest';
+import { findingsIn } from '../../engine/contract/verdict.js';
+import { hostRemedy } from '../host/host-remedy.js';
 import { temporaryFindings } from './data-folders.js';
-import type { CheckedMember } from './read-server.js';
-import { ruleFindings } from './rules.js';
+import type { CheckedMember } from '../read/read-server.js';
+import { ruleVerdicts } from './rules.js';
 import { heapFindings } from './small-heap.js';
 
 const memberWith = (host: object) =>
   ({
     address: 'zk1',
-    host,
-    service: { mode: null },
+    host: { error: [], listens: [], ...host },
+    remedy: hostRemedy,
+    settings: new Map(),
+    ports: {},
+    service: { address: 'zk1', mode: null },
     paths: { data: '/data', log: '/log' },
   }) as unknown as CheckedMember;
 
@@ -18,7 +23,12 @@ test.each([
   [{ logs: 1, currentEpoch: '' }, ['epoch-files']],
 ])('a stopped member with a snapshot and %j has the findings %j', (host, codes) => {
   const member = memberWith({ disk: [{ folder: '/data' }], snapshots: 1, ...host });
-  expect(ruleFindings([member], []).map(({ code }) => code)).toEqual(codes);
+  const verdicts = ruleVerdicts([{ service: member.service, reading: { ...member, kind: 'known' } }], []);
+  expect(
+    findingsIn(verdicts)
+      .filter(({ effect }) => effect !== 'cause')
+      .map(({ code }) => code),
+  ).toEqual(codes);
 });
 
 test.each([

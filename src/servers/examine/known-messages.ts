@@ -5,7 +5,7 @@
 
 import type { Remedy } from '../../engine/contract/member-checks.js';
 import { quote } from '../../remote/quote.js';
-import { type CheckedMember, rebuildRemedy } from './read-server.js';
+import { type CheckedMember, rebuildRemedy } from '../read/read-server.js';
 
 /** What needs the correction. `history`: the operator must decide which data are right. */
 export type FaultSubject = 'disk' | 'owner' | 'memory' | 'data' | 'history' | 'own-name';

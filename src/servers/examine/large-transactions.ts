@@ -1,8 +1,9 @@
 // Whether a server can load a large transaction. With a right checksum, it is no damage: only `jute.maxbuffer` is too low.
 
-import { memberFinding, type MemberFinding } from '../../engine/contract/member-checks.js';
+import type { MemberFinding } from '../../engine/contract/member-checks.js';
 import { compareVersions } from '../../model/change/upgrade.js';
-import type { CheckedMember } from './read-server.js';
+import { type CheckedMember, hasProcess } from '../read/read-server.js';
+import { foundOn } from './cure.js';
 
 /** The default of `jute.maxbuffer` (`BinaryInputArchive`, 3.4 to 3.9). */
 export const usualBufferBytes = 0xf_ff_ff;
@@ -21,13 +22,13 @@ export function transactionLimit(settings: ReadonlyMap<string, string>, version:
 
 /** Only for a running server: the Java options of a stopped one are not known. Pure. */
 export function largeTransactionFindings(
-  { address, host, settings, service }: CheckedMember,
+  member: CheckedMember,
   longestBytes: number,
 ): readonly MemberFinding[] {
-  const limit = transactionLimit(settings, service.version ?? null);
-  if (host.account === undefined || longestBytes <= limit) return [];
+  const limit = transactionLimit(member.settings, member.service.version ?? null);
+  if (!hasProcess(member) || longestBytes <= limit) return [];
   const seen = `the data have a transaction of ${longestBytes} bytes, and its server loads at most ${limit}`;
-  return [memberFinding('large-transaction', address, seen, largeTransactionRemedy(longestBytes))];
+  return [foundOn(member, 'large-transaction', seen, { kind: 'raise-buffer', bytes: longestBytes })];
 }
 
 export function largeTransactionRemedy(longestBytes: number): string {

@@ -3,7 +3,7 @@ import { planFrom, zookeeperRequest } from '../../../test/support/run-model/plan
 import { memberFinding } from '../../engine/contract/member-checks.js';
 import { problemsOf } from '../../engine/observe/member-problems.js';
 import { electionPortFindings } from './election-port.js';
-import type { CheckedMember } from './read-server.js';
+import type { CheckedMember } from '../read/read-server.js';
 
 /** The ports 2181 and 3888, as in `/proc/net/tcp`. */
 const [client, election] = ['00000000:0885', '00000000:0F30'];

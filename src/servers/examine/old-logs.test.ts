@@ -5,8 +5,8 @@ import { localTransport } from '../../remote/local.js';
 import { quote } from '../../remote/quote.js';
 import { type ShellPart, shellScript } from '../../remote/shell-file.js';
 import { serverLibrary } from '../host/shell-report.js';
-import { type HistoryPorts, otherHistoryFindings } from './other-history.js';
-import type { CheckedMember } from './read-server.js';
+import { type HistoryPorts, historyCheck } from './other-history.js';
+import type { CheckedMember } from '../read/read-server.js';
 
 const served = { ...logOf(writes(1, 1, 3)), currentEpoch: '1' };
 const standalone = logOf(writes(0, 1, 50, 1000));
@@ -24,7 +24,7 @@ function member(address: string, mode: string, files: Files): CheckedMember {
 }
 
 /** zk-0 has run standalone, and has got the snapshot of a leader with these files. */
-function findingsUnder(files: Files) {
+async function findingsUnder(files: Files) {
   const [follower, leader] = [
     member('zk-0', 'follower', { ...served, ...standalone, 'snapshot.100000000': completeSnapshot }),
     member('zk-1', 'leader', files),
@@ -36,7 +36,8 @@ function findingsUnder(files: Files) {
     observeService: async (address) => (address === 'zk-0' ? follower : leader).service,
     canRecover: true,
   };
-  return otherHistoryFindings(ports, [follower, leader], [follower.service, leader.service], 'causes');
+  const check = historyCheck(ports, [follower, leader], [follower.service, leader.service], 'causes');
+  return [...(await check(follower)).findings, ...(await check(leader)).findings];
 }
 
 test('after empty members have elected each other, the old log of a follower has the former data', async () => {

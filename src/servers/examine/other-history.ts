@@ -9,6 +9,7 @@ import {
   unchecked,
 } from '../../engine/contract/member-checks.js';
 import { offer } from '../../engine/contract/next-command.js';
+import { notApplicable, type CheckVerdict, verdictFrom } from '../../engine/contract/verdict.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { backupsFolder, backupSubfolder } from '../disk/backups.js';
@@ -17,7 +18,7 @@ import { compareHistory } from '../history/compare-history.js';
 import { backupLine, readServedBackups } from '../history/served-backups.js';
 import { type DiskSite, readServedHistory, servingLeader } from '../history/served-history.js';
 import { wasGivenUp, isFromBeforeRecovery } from '../keep/given-up.js';
-import type { CheckedMember } from './read-server.js';
+import type { CheckedMember } from '../read/read-server.js';
 
 /** Where the writes are. `backup`: null for the disk of `host` itself. `before`: for `recover --before`. */
 interface OtherData {
@@ -64,14 +65,14 @@ interface Search {
 }
 
 /** `services`: of all members. `members`: those whose hosts were read. Read-only. */
-export async function otherHistoryFindings(
+export function historyCheck(
   ports: HistoryPorts,
   members: readonly CheckedMember[],
   services: readonly ServiceObservation[],
   depth: ExamRequest['depth'],
-): Promise<readonly MemberFinding[]> {
+): (member: CheckedMember) => Promise<CheckVerdict> {
   const leader = servingLeader(services)?.address;
-  if (leader === undefined) return [];
+  if (leader === undefined) return () => Promise.resolve(notApplicable);
   const owners = new Map(members.map((member) => [member.address, ownerOf(member)]));
   const site = { ...ports, ownerOf: (address: Address) => owners.get(address) };
   const serving = services.flatMap(({ address, mode }) => (mode === null ? [] : [address]));
@@ -84,7 +85,7 @@ export async function otherHistoryFindings(
     served: once(servedNow),
     servedBackups: once(() => readServedBackups(ports, leader)),
   };
-  return (await Promise.all(members.map((member) => findingsOn(search, member)))).flat();
+  return async (member) => verdictFrom(await findingsOn(search, member));
 }
 
 function ownerOf({ address, paths, shell }: CheckedMember): DiskOwner {

@@ -13,6 +13,7 @@ function findingsOf(...attempts: readonly string[]) {
         state: state as PeerAttempt['state'],
       };
     }),
+    ({ kind }) => kind,
   ).map(({ host, effect }) => `${host} ${effect}`);
 }
 

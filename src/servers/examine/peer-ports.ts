@@ -4,15 +4,23 @@
 // the stream, logs a warning and accepts the next connection. It does not count that among the errors that end its listener.
 
 import * as z from 'zod';
-import { memberFinding, type MemberFinding, unchecked } from '../../engine/contract/member-checks.js';
+import {
+  memberFinding,
+  type MemberFinding,
+  unchecked,
+  type Remedy,
+} from '../../engine/contract/member-checks.js';
+import type { CheckVerdict } from '../../engine/contract/verdict.js';
 import { isLoopback } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import { shellFile } from '../../remote/shell-file.js';
-import { obstacleText, openPeerPorts, portLibrary } from '../host/blocked-ports.js';
+import { obstacleText, portLibrary } from '../host/blocked-ports.js';
 import { type HostReach, printed, readHost } from '../host/run-script.js';
+import type { Cure } from './cure.js';
 import { isElectionPortClosed, votesByTcp } from './election-port.js';
-import type { CheckedMember } from './read-server.js';
+import type { CheckedMember } from '../read/read-server.js';
+import { verdictAmong } from './rules.js';
 
 const tryPeersFile = shellFile(new URL('./shell/try-peers.sh', import.meta.url), ['peer_ports']);
 
@@ -42,12 +50,12 @@ export interface PeerAttempt {
 const timeoutMs = 10_000;
 
 /** Tries all connections between the voters that serve. Read-only. */
-export async function peerFindings<Member extends CheckedMember>(
+export function peerCheck<Member extends CheckedMember>(
   source: HostReach & { readonly peersOf: (member: Member) => readonly PeerLine[] },
   members: readonly Member[],
-): Promise<readonly MemberFinding[]> {
+): (member: Member) => Promise<CheckVerdict> {
   const voters = members.filter(votesByTcp);
-  const attempts = await Promise.all(
+  const attempts = Promise.all(
     voters.map(async (member): Promise<readonly PeerAttempt[]> => {
       const tried = source.peersOf(member).flatMap((to) => {
         const peer = voters.find(({ address }) => address === to.address && address !== member.address);
@@ -71,7 +79,12 @@ export async function peerFindings<Member extends CheckedMember>(
       }));
     }),
   );
-  return attemptFindings(attempts.flat());
+  return async (member) =>
+    verdictAmong(
+      voters,
+      attemptFindings((await attempts).flat(), (cure) => member.remedy(cure, member)),
+      member.address,
+    );
 }
 
 /** A leader logs an error with a stack trace for each stranger on its quorum port, and monitors raise alarms for errors. */
@@ -82,8 +95,10 @@ function portsOf(peer: CheckedMember, { quorumPort, electionPort }: PeerLine): r
   ];
 }
 
+type Wording = (cure: Cure) => Remedy;
+
 /** Pure. */
-export function attemptFindings(attempts: readonly PeerAttempt[]): readonly MemberFinding[] {
+export function attemptFindings(attempts: readonly PeerAttempt[], word: Wording): readonly MemberFinding[] {
   // A follower does not listen on its quorum port.
   const failed = attempts.filter(
     ({ state, port, to }) =>
@@ -93,14 +108,17 @@ export function attemptFindings(attempts: readonly PeerAttempt[]): readonly Memb
   const seen = 'its connections to the other members could not be tried';
   const remedy =
     'install curl there. For a container with a network of its own, log in as root or set ssh.sudo';
-  return [...blamed(failed), ...[...unsure].map((host) => unchecked('peer-unreachable', host, seen, remedy))];
+  return [
+    ...blamed(failed, word),
+    ...[...unsure].map((host) => unchecked('peer-unreachable', host, seen, remedy)),
+  ];
 }
 
 /**
  * The fewest members without which all others reach each other, so that the failure tolerance counts the rest.
  * Example: zk2 and zk3 can't reach zk1. Only zk1 has the defect.
  */
-function blamed(failed: readonly PeerAttempt[]): readonly MemberFinding[] {
+function blamed(failed: readonly PeerAttempt[], word: Wording): readonly MemberFinding[] {
   const pairsOf = (host: Address): number =>
     new Set(failed.flatMap(({ from, to }) => (from === host ? to.address : to.address === host ? from : [])))
       .size;
@@ -109,10 +127,16 @@ function blamed(failed: readonly PeerAttempt[]): readonly MemberFinding[] {
     .toSorted((a, b) => pairsOf(b) - pairsOf(a));
   if (host === undefined) return [];
   const own = failed.filter(({ from, to }) => from === host || to.address === host);
-  return [finding(host, own), ...blamed(failed.filter((attempt) => !own.includes(attempt)))];
+  return [
+    finding(host, own, word),
+    ...blamed(
+      failed.filter((attempt) => !own.includes(attempt)),
+      word,
+    ),
+  ];
 }
 
-function finding(host: Address, failed: readonly PeerAttempt[]): MemberFinding {
+function finding(host: Address, failed: readonly PeerAttempt[], word: Wording): MemberFinding {
   const textOf = ({ from, to, state }: PeerAttempt): string => {
     const ports = failed.flatMap((one) => (one.from === from && one.to === to ? [one.port] : []));
     return obstacleText(state === 'unresolved' ? { kind: state } : { kind: 'blocked', ports }, to.host);
@@ -122,9 +146,10 @@ function finding(host: Address, failed: readonly PeerAttempt[]): MemberFinding {
     return `${formatList([...sources])} ${text}`;
   });
   const blocked = failed.find(({ state }) => state !== 'unresolved')?.to;
-  const remedy =
+  const remedy = word(
     blocked === undefined
-      ? 'correct the name in DNS or /etc/hosts'
-      : `${openPeerPorts([blocked.quorumPort, blocked.electionPort])}, and check that the names lead to the right hosts`;
+      ? { kind: 'correct-name' }
+      : { kind: 'open-ports', ports: [blocked.quorumPort, blocked.electionPort] },
+  );
   return memberFinding('peer-unreachable', host, `only old connections work: ${texts.join('; ')}`, remedy);
 }

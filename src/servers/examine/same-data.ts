@@ -11,12 +11,14 @@ import {
   type MemberFinding,
   unchecked,
 } from '../../engine/contract/member-checks.js';
+import { type ByMember, notAvailable } from '../../engine/contract/verdict.js';
 import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import { type DigestTracks, trackDigests } from '../../engine/observe/digest-tracks.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
-import { rebuildRemedy } from './read-server.js';
+import { rebuildRemedy } from '../read/read-server.js';
+import { verdictAmong } from './rules.js';
 
 export interface DataPorts {
   readonly observe: (addresses: readonly Address[]) => Promise<Services>;
@@ -53,6 +55,16 @@ export async function compareData(
     return { dataCompared: 'digests', findings: digestFindings(differing, leader, serving) };
   await ports.touch(leader.address);
   return compareCounts(ports, serving);
+}
+
+export function sameDataVerdicts({ dataCompared, findings }: Comparison, services: Services): ByMember {
+  const serving = [...services.values()].filter(({ mode }) => mode !== null);
+  return new Map(
+    [...services.keys()].map((member) => {
+      const verdict = verdictAmong(serving, findings, member);
+      return [member, dataCompared === 'nothing' && verdict.kind === 'passed' ? notAvailable : verdict];
+    }),
+  );
 }
 
 /** The members whose digest differs from the leader's. Null: no transaction has shown that for each member. */

@@ -2,7 +2,7 @@
 
 import { type MemberFinding, memberFinding } from '../../engine/contract/member-checks.js';
 import { bytesWords } from '../../model/wording.js';
-import { type CheckedMember, restartRemedy } from './read-server.js';
+import { type CheckedMember, restartRemedy } from '../read/read-server.js';
 
 /** A node takes about this much of the heap besides its path and its data. */
 const bytesPerNode = 400;

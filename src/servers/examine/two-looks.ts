@@ -1,39 +1,82 @@
 // Joins two looks at the members. A running server changes its files, so one look can show a defect that is none. Pure.
 
 import { isDefect, type MemberChecks, type MemberFinding } from '../../engine/contract/member-checks.js';
+import {
+  verdictFrom,
+  checkNames,
+  type CheckVerdict,
+  type Verdicts,
+  type CheckName,
+  verdictIn,
+  whyUnread,
+} from '../../engine/contract/verdict.js';
 import type { Address } from '../../model/ensemble.js';
 
-export interface LookResult {
-  readonly checks: MemberChecks;
-  /** The members whose hosts were not read. */
-  readonly unread: readonly Address[];
-  /** The members that do not serve, if no single leader answered with which their disks could be compared. */
-  readonly uncompared: readonly Address[];
+export type MemberState = 'serves' | 'runs' | 'stopped' | 'unknown';
+
+export interface Look extends Pick<MemberChecks, 'dataCompared'> {
+  readonly verdicts: Verdicts;
+  /** What each member did. Some rules need a process, or a server that serves. */
+  readonly states: ReadonlyMap<Address, MemberState>;
 }
 
-/** The findings of the second look. A defect of either look counts, unless the other one has made that check and not found it. */
-export function confirmedFindings(first: LookResult, second: LookResult): readonly MemberFinding[] {
-  const notRepeated = first.checks.findings.filter(
-    (one) => isDefect(one) && verdictOf(second, one) === 'blind',
-  );
-  const latest = second.checks.findings.filter((one) =>
-    isDefect(one) ? verdictOf(first, one) !== 'refuted' : !notRepeated.some((kept) => isSameCheck(kept, one)),
-  );
-  return [...notRepeated, ...latest];
+/** The members of which an answer is missing. */
+export function unreadIn({ verdicts, states }: Look): readonly Address[] {
+  const made = checkNames.filter((check) => check in verdicts);
+  return [...states.keys()].filter((member) => whyUnread(verdicts, made, member) !== null);
 }
 
-function verdictOf(
-  { checks, unread, uncompared }: LookResult,
-  defect: MemberFinding,
-): 'found' | 'blind' | 'refuted' {
-  const same = checks.findings.filter((one) => isSameCheck(one, defect));
-  if (same.some(({ effect }) => effect !== 'unchecked')) return 'found';
-  // A backup can be on any host.
-  if (defect.code === 'former-data' && unread.length + uncompared.length > 0) return 'blind';
-  const unseen = defect.code === 'newer-data' ? [...unread, ...uncompared] : unread;
-  return same.length > 0 || unseen.some((host) => host === defect.host) ? 'blind' : 'refuted';
+/**
+ * The look that has read more, or else the second. A defect of either look counts, unless the other one has made that check
+ * with the same knowledge, and has not found it.
+ */
+export function joinLooks(first: Look, second: Look): Look {
+  const [main, other] = unreadIn(first).length < unreadIn(second).length ? [first, second] : [second, first];
+  const joined = (check: CheckName, member: Address, verdict: CheckVerdict): CheckVerdict => {
+    const standing = (look: Look, against: Look): readonly MemberFinding[] =>
+      verdictIn(look.verdicts, check, member).findings.filter(
+        (one) =>
+          !isDefect(one) || !refutes(against, { look, check, member, defect: one }, against === second),
+      );
+    const own = standing(main, other);
+    const kept = standing(other, main).filter(
+      (one) => isDefect(one) && !own.some((mine) => isDefect(mine) && mine.code === one.code),
+    );
+    if (kept.length === 0 && own.length === verdict.findings.length) return verdict;
+    const findings = [...kept, ...own.filter(({ code }) => kept.every((one) => one.code !== code))];
+    if (verdict.kind === 'unread') return { ...verdict, findings };
+    return findings.length === 0 && check === 'service'
+      ? verdictIn(other.verdicts, check, member)
+      : verdictFrom(findings);
+  };
+  const verdicts = checkNames.flatMap((check) => {
+    const all = [...(main.verdicts[check] ?? [])];
+    return all.length === 0
+      ? []
+      : [[check, new Map(all.map(([member, one]) => [member, joined(check, member, one)]))] as const];
+  });
+  return { ...main, verdicts: Object.fromEntries(verdicts) };
 }
 
-function isSameCheck(a: MemberFinding, b: MemberFinding): boolean {
-  return a.code === b.code && a.host === b.host;
+interface FoundDefect {
+  readonly look: Look;
+  readonly check: CheckName;
+  readonly member: Address;
+  readonly defect: MemberFinding;
+}
+
+/** These checks are about the sockets of a process. Their defects end with it. */
+const aboutSockets: readonly CheckName[] = ['election-port', 'peers', 'service'];
+
+function refutes(other: Look, { look, check, member, defect }: FoundDefect, isLater: boolean): boolean {
+  const { kind, findings } = verdictIn(other.verdicts, check, member);
+  const state = other.states.get(member);
+  // Most checks compare members.
+  const knowsLess = unreadIn(other).some((host) => !unreadIn(look).includes(host));
+  if (knowsLess || findings.some(({ code }) => code === defect.code)) return false;
+  if (aboutSockets.includes(check) && isLater && state === 'stopped') return true;
+  if (kind !== 'passed' && kind !== 'found') return false;
+  if (check === 'same-data' && other.dataCompared !== look.dataCompared && other.dataCompared !== 'digests')
+    return false;
+  return check === 'service' || state === look.states.get(member) || (isLater && state === 'serves');
 }

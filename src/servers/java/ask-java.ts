@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { shellFile, shellScript } from '../../remote/shell-file.js';
 import type { CommandOptions } from '../../remote/transport.js';
 import { type HostReach, printed, readHost } from '../host/run-script.js';
-import { asServerLibrary, type CheckedMember } from '../examine/read-server.js';
+import { asServerLibrary, type CheckedMember } from '../read/read-server.js';
 import { checkFilesClass } from './check-files-class.js';
 
 const runJavaFile = shellFile(new URL('../examine/shell/run-java.sh', import.meta.url));

@@ -3,7 +3,7 @@
 import type { HostReach } from '../host/run-script.js';
 import type { DiskFile, FileScan } from '../disk/disk-files.js';
 import { type RecordRun, transactionMark } from '../disk/formats/log-format.js';
-import type { CheckedMember } from '../examine/read-server.js';
+import type { CheckedMember } from '../read/read-server.js';
 import { type FileResult, runJava } from './ask-java.js';
 import { scanDataClass } from './scan-data-class.js';
 

@@ -18,7 +18,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { parseClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
-import { clientAccess } from '../../../src/platforms/zookeeper/security/client-access.js';
+import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { deliver } from '../../../src/remote/deliver.js';
 import { localTransport } from '../../../src/remote/local.js';
 import { sshTransport } from '../../../src/remote/ssh.js';
@@ -119,9 +119,9 @@ test('a file with a password or a key is refused if others can read it', async (
     if (!cluster.ok) throw new Error(JSON.stringify(cluster.faults));
     writeFileSync(secret, text);
     chmodSync(secret, 0o640);
-    await expect(clientAccess(cluster.value)()).rejects.toThrow(`chmod 600 ${secret}`);
+    await expect(clientReach(cluster.value).access?.()).rejects.toThrow(`chmod 600 ${secret}`);
     chmodSync(secret, 0o600);
-    await clientAccess(cluster.value)();
+    await clientReach(cluster.value).access?.();
   }
 });
 

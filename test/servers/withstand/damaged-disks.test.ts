@@ -34,7 +34,7 @@ const tries = cases(['3.4'], ['3.8', '3.9']).flatMap((version, place) =>
 );
 
 const filePart = readFileSync(
-  join(import.meta.dirname, '../../../src/platforms/zookeeper/recovery/shell/file-part.sh'),
+  join(import.meta.dirname, '../../../src/servers/recovery/shell/file-part.sh'),
   'utf8',
 );
 

@@ -12,7 +12,8 @@ import {
   type Cluster,
   renderClusterFile,
 } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
-import { dialAddress, hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
+import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
+import { dialAddress } from '../../../src/servers/site.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { zooCfgOf } from '../../support/zookeeper/observer.js';

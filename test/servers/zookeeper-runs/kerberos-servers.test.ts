@@ -13,8 +13,8 @@ import {
   type Cluster,
   renderClusterFile,
 } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
-import { dialAddress } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { reportSchema } from '../../../src/output/report/report.js';
+import { dialAddress } from '../../../src/servers/site.js';
 import { cases, sweep } from '../../support/all-cases.js';
 import { begin, run } from '../../support/commands/command.js';
 import { type KerberosRealm, startRealm } from '../../support/network/kerberos-realm.js';

@@ -7,7 +7,7 @@ import { listRuns } from '../../../src/engine/journal/run-folder.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { zookeeperLock } from '../../../src/servers/nodes/cluster-lock.js';
 import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.js';
-import { observeHost } from '../../../src/platforms/zookeeper/observe/observe-host.js';
+import { observeHost } from '../../../src/servers/read/observe-host.js';
 import { transportFor } from '../../../src/servers/connections/transport-for.js';
 import { long, sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';

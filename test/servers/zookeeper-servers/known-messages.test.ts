@@ -12,12 +12,13 @@ import { observeService } from '../../../src/clients/zookeeper/observe-service.j
 import { quickJava } from '../../../src/lab/processes/quick-java.js';
 import { type HeldSubnet, holdSubnet } from '../../../src/lab/processes/subnet.js';
 import { findDistribution } from '../../../src/lab/processes/zookeeper-distribution.js';
-import { removedMark } from '../../../src/platforms/zookeeper/observe/host-script.js';
+import { hostRemedy } from '../../../src/servers/host/host-remedy.js';
+import { removedMark } from '../../../src/servers/read/host-script.js';
 import { localTransport } from '../../../src/remote/local.js';
 import { shellScript } from '../../../src/remote/shell-file.js';
 import { whyNotServing } from '../../../src/servers/examine/causes.js';
 import { knownMessages } from '../../../src/servers/examine/known-messages.js';
-import { serverSchema, serverScript, troubleScript } from '../../../src/servers/examine/read-server.js';
+import { serverSchema, serverScript, troubleScript } from '../../../src/servers/read/read-server.js';
 import { readServer } from '../../../src/servers/host/run-script.js';
 import { logErrorsLibrary, serverLibrary } from '../../../src/servers/host/shell-report.js';
 import { kazoo } from '../../../tools/clients/sessions.js';
@@ -204,7 +205,16 @@ async function causeOf(server: ChildProcess, folder: string): Promise<string> {
   const service = await observeService(place.dial, 2181, { signal: never });
   const shell = { script: () => '', dial: place.dial };
   const ports = { clientPort: 2181, electionPort: 3888 };
-  const finding = whyNotServing({ address: 'zk1', service, host, settings: new Map(), paths, ports, shell });
+  const finding = whyNotServing({
+    address: 'zk1',
+    service,
+    host,
+    settings: new Map(),
+    paths,
+    ports,
+    shell,
+    remedy: hostRemedy,
+  });
   return finding?.code === 'not-serving' ? finding.seen : `no cause in: ${host.error.join('\n')}`;
 }
 

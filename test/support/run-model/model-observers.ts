@@ -1,10 +1,10 @@
 // Stand-ins for observers: each has a server list in its file and one in its process.
 
-import { nothingFound } from '../../../src/engine/contract/examination.js';
 import { type Address, type Ensemble, sameEnsemble } from '../../../src/model/ensemble.js';
 import type { KnownObserver } from '../../../src/engine/contract/observer.js';
 import type { Platform } from '../../../src/engine/contract/platform.js';
 import type { ServiceObservation } from '../../../src/model/server-report.js';
+import { examined } from '../examination.js';
 
 /** The points at which a restart with a new list can be interrupted. */
 export const breaks = ['before the file', 'before the stop', 'before the start', 'after the start'] as const;
@@ -60,7 +60,7 @@ export function modelObservers(
     atBreak: () => undefined,
     joins: () => true,
     platform: {
-      examine: async () => nothingFound,
+      examine: async (asked) => examined(asked),
       furtherConditions: async () => [],
       seeds: null,
       dependent: null,

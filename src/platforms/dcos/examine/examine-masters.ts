@@ -1,19 +1,21 @@
 // The examination of DC/OS masters. Exhibitor writes the settings of ZooKeeper and starts it, so only the checks of its
 // data apply. The rest of DC/OS is checked by the first task of a run: see preflight.ts.
 
-import { type Examination, type ExamRequest, nothingFound } from '../../../engine/contract/examination.js';
+import type { Examination, ExamRequest } from '../../../engine/contract/examination.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { idOf, type Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { checkMembers } from '../../../servers/examine/check-members.js';
+import { watchAnswers, withPlatformCheck } from '../../../servers/examine/lost-answers.js';
+import { hostRemedy } from '../../../servers/host/host-remedy.js';
 import {
   type CheckedMember,
   effectiveSettings,
   serverSchema,
   serverScript,
   troubleScript,
-} from '../../../servers/examine/read-server.js';
+} from '../../../servers/read/read-server.js';
 import { type HostReach, type KnownHost, readServer } from '../../../servers/host/run-script.js';
 import { masterRebootFaults } from '../actions/reboot.js';
 import type { DcosHosts } from '../cluster-file.js';
@@ -47,18 +49,24 @@ export async function examineMasters(
   const readMember = (service: ServiceObservation): ReturnType<typeof readMaster> =>
     readMaster(source, service);
   const peers = request.members.map((address) => ({ address, host: address, ...serverPorts }));
-  const checks = checkMembers({ ...source, readMember, peersOf: () => peers, rules: [] }, request);
-  if (plan === undefined) return { ...nothingFound, checks: await checks };
-  const newHosts = added.filter((address) => idOf(plan.from, address) === undefined);
-  const [ofMembers, ofFiles, ofReboots, ofNewHosts] = await Promise.all([
-    checks,
-    operatorFileProblems({ ...source, plan }),
-    masterRebootFaults(source, plan),
-    findUsedHosts(source, newHosts, plan.from),
-  ]);
-  const used = ofNewHosts.filter((finding) => finding.kind !== 'unknown');
-  const ofDisks = await plannedDiskProblems(source, request, ofMembers.findings);
-  return { checks: ofMembers, problems: [...ofDisks, ...ofFiles, ...ofReboots], used };
+  const checking = checkMembers({ ...source, readMember, peersOf: () => peers, rules: [] }, request);
+  const { result, lost } = await watchAnswers(
+    source,
+    [...request.members, ...added].map(masterDisk),
+    async (watched) => {
+      if (plan === undefined) return { problems: [], used: [] };
+      const newHosts = added.filter((address) => idOf(plan.from, address) === undefined);
+      const [ofDisks, ofFiles, ofReboots, ofNewHosts] = await Promise.all([
+        checking.then(({ checks }) => plannedDiskProblems(watched, request, checks.findings)),
+        operatorFileProblems({ ...watched, plan }),
+        masterRebootFaults(watched, plan),
+        findUsedHosts(watched, newHosts, plan.from),
+      ]);
+      const used = ofNewHosts.filter((finding) => finding.kind !== 'unknown');
+      return { problems: [...ofDisks, ...ofFiles, ...ofReboots], used };
+    },
+  );
+  return { ...result, ...withPlatformCheck(await checking, request, lost) };
 }
 
 /** The ZooKeeper of a master, for `hostDisk`. */
@@ -85,5 +93,6 @@ async function readMaster(
     paths,
     ports: { clientPort, ...serverPorts },
     shell: masterDisk(address),
+    remedy: hostRemedy,
   };
 }

@@ -5,9 +5,9 @@
 // While the pod exists, its closed port refuses each client at once.
 
 import type { Address } from '../../../model/ensemble.js';
+import { knownServer } from '../../../servers/site.js';
 import { withLimit } from '../../../time/limit.js';
-import { awaitSuccessor } from '../../zookeeper/actions/await-successor.js';
-import { findServer } from '../../zookeeper/managers/commands.js';
+import { awaitSuccessor } from '../../../servers/change/await-successor.js';
 import type { Pod } from '../api/objects.js';
 import type { PodWork, Unfinished } from './pod-work.js';
 import { evict } from './replace-pod.js';
@@ -24,7 +24,7 @@ export async function evictLeader(
   const { hosts, address, context } = work;
   const refusal = await evict(work, pod, 'dry-run');
   if (refusal !== null) return refusal;
-  const script = `pid=$(${findServer(hosts.cluster.paths.configuration)}\n) && kill "$pid"`;
+  const script = `pid=$(${knownServer(hosts.cluster, address).commands.running}\n) && kill "$pid"`;
   // The end of the container can break the connection, so the answer says nothing.
   await hosts.transport.run(address, script, { timeoutMs: 10_000, signal: context.signal });
   await withLimit({ limitMs: electionLimitMs, stop: context.signal }, ({ signal }) =>

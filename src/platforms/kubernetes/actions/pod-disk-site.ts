@@ -3,8 +3,8 @@
 import type { Address } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { DiskSite } from '../../../servers/history/served-history.js';
-import { diskSiteOf } from '../../zookeeper/observe/disk-site.js';
-import { zookeeperPlatform } from '../../zookeeper/platform.js';
+import { diskSiteOf } from '../../../servers/read/disk-site.js';
+import { siteObserver } from '../../../servers/read/site-observer.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { secondPodName } from './second-pod.js';
@@ -29,7 +29,9 @@ export function execPrefix({ kubernetes, found }: SetHosts, pod: Address): strin
 
 export function podDiskSite(hosts: SetHosts, transport: Transport, signal: AbortSignal): DiskSite {
   const { cluster, reach } = hosts;
-  const plain = zookeeperPlatform(cluster, hosts.transport, [], reach);
-  const site = diskSiteOf({ cluster, transport, signal }, (address) => plain.observeService(address, signal));
-  return { ...site, reach, commandPrefix: (pod) => execPrefix(hosts, pod) };
+  const plain = siteObserver(cluster, hosts.transport, reach);
+  const site = diskSiteOf({ cluster, transport, signal }, reach, (address) =>
+    plain.observeService(address, signal),
+  );
+  return { ...site, commandPrefix: (pod) => execPrefix(hosts, pod) };
 }

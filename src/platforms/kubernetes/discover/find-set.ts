@@ -14,14 +14,14 @@ import {
 } from '../../zookeeper/discover/found-member.js';
 import { foundPorts } from '../../zookeeper/discover/complete-cluster.js';
 import { readServers } from '../../zookeeper/discover/read-servers.js';
-import { cacheSecondsOn } from '../../zookeeper/examine/name-cache.js';
+import { cacheSecondsOn } from '../../../servers/read/name-cache.js';
 import { execTransport } from '../api/exec-transport.js';
 import { type ApiFailure, kubectlLine } from '../api/kubectl.js';
 import type { PodContainer } from '../api/objects.js';
 import { ordinalOf, podInName, podNamesIn, readSet, type SetView, wantedPods } from '../api/read-set.js';
 import type { FoundSet, PodServers, SetCluster, SetFile } from '../cluster-file.js';
 import { hasJustRestarted, podState } from '../observe/pod-state.js';
-import { asPlainCluster } from '../observe/set-hosts.js';
+import { siteOfSet } from '../observe/set-hosts.js';
 
 /** Faults have the name of the file. Read-only. */
 export async function findSet(
@@ -111,7 +111,7 @@ async function withServers(
   const servers = serversLike(file, model);
   const found = { uid: view.set.metadata.uid, container, pods: podsOf(view, members), servers };
   const hosts = {
-    cluster: asPlainCluster({ ...file, found }),
+    cluster: siteOfSet({ ...file, found }),
     transport: execTransport(file.kubernetes, container),
     signal,
   };

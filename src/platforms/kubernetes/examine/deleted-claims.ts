@@ -6,7 +6,7 @@ import { memberFinding, type MemberFinding, unchecked } from '../../../engine/co
 import { defectFault } from '../../../engine/observe/member-problems.js';
 import { typedCommand } from '../../../model/shell-word.js';
 import { dataMounts } from '../actions/second-pod.js';
-import { kubectlLine } from '../api/kubectl.js';
+import { kubectlLine, type ApiFailure } from '../api/kubectl.js';
 import type { Claim, Pod } from '../api/objects.js';
 import { readClaims } from '../api/read-set.js';
 import type { SetCluster, SetPlace } from '../cluster-file.js';
@@ -21,10 +21,11 @@ export async function checkClaims(
   pods: readonly Pod[],
   reader: Reader,
   signal: AbortSignal,
-): Promise<readonly MemberFinding[]> {
+): Promise<readonly MemberFinding[] | ApiFailure> {
   const answer = await readClaims({ place: cluster.kubernetes, signal });
   if (answer.kind === 'answered')
     return pods.flatMap((pod) => deletedClaims(cluster, pod, answer.value, reader));
+  if (answer.cause !== 'forbidden') return answer;
   const remedy = 'ask for the right to list persistentvolumeclaims';
   return pods.map(({ metadata }) => unchecked('deleted-claim', metadata.name, answer.reason, remedy));
 }

@@ -1,38 +1,40 @@
 // The examination of a StatefulSet: the shared checks in each running container, and what only Kubernetes knows.
 
-import { type Examination, type ExamRequest, nothingFound } from '../../../engine/contract/examination.js';
+import type { Examination, ExamRequest } from '../../../engine/contract/examination.js';
 import { hostFault } from '../../../engine/contract/host-problem.js';
 import {
   unchecked,
   memberFinding,
-  type MemberChecks,
   type MemberFinding,
   withClusterFile,
   worstFirst,
 } from '../../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
+import { notAvailable, type CheckVerdict, type Verdicts } from '../../../engine/contract/verdict.js';
 import { defectFault } from '../../../engine/observe/member-problems.js';
 import { type Address, describeEnsemble, sameEnsemble } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
-import { knownErrorFinding, knownErrorOf } from '../../../servers/examine/causes.js';
-import { checkMembers } from '../../../servers/examine/check-members.js';
+import { checkMembers, type MemberSource } from '../../../servers/examine/check-members.js';
+import { watchAnswers, withPlatformCheck } from '../../../servers/examine/lost-answers.js';
+import { membersRead } from '../../../servers/examine/rules.js';
 import type { KnownHost } from '../../../servers/host/run-script.js';
-import { fileMismatches } from '../../zookeeper/examine/file-checks.js';
-import { type PlainMember, readMember } from '../../zookeeper/examine/read-member.js';
-import { settingFindings } from '../../zookeeper/examine/setting-checks.js';
-import { observeHost } from '../../zookeeper/observe/observe-host.js';
+import { fileMismatches } from '../../../servers/examine/file-checks.js';
+import { readMember, type ConfiguredMember, type ServerStarter } from '../../../servers/read/read-member.js';
+import { settingFindings } from '../../../servers/examine/setting-checks.js';
+import { observeHost } from '../../../servers/read/observe-host.js';
+import { knownServer, serverView } from '../../../servers/site.js';
 import { observePod, sameMomentMs } from '../observe/observe-pod.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { checkPodSteps } from './check-steps.js';
 import { checkClaims } from './deleted-claims.js';
 import { leftoverClaims, readyWithoutService, templateFindings, whyPodIsDown } from './pod-findings.js';
 import { errorsInLog } from './pod-log.js';
-import { remedyInPod, withPodRemedy } from './pod-remedies.js';
+import { podRemedy } from './pod-remedies.js';
 import { resizeObstacle, wrongPodFinding } from './resize-obstacles.js';
 import { setObstacles, sizeRemedy } from './set-obstacles.js';
 import { plannedPodDisks } from '../actions/keep-pod-disks.js';
 import { servingLeader } from '../../../servers/history/served-history.js';
-import { podState } from '../observe/pod-state.js';
+import { podState, hasJustRestarted } from '../observe/pod-state.js';
 import type { SetView } from '../api/read-set.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
 
@@ -46,14 +48,27 @@ export async function examinePods(
   signal: AbortSignal,
 ): Promise<Examination> {
   const { plan, depth, members, clusterFile = '' } = request;
-  const { checks, services, otherLists } = await checkServers(hosts, request, observeService, signal);
+  const source: MemberSource<ConfiguredMember> = {
+    ...hosts,
+    signal,
+    observeService,
+    canRecover: true,
+    readMember: (service) => readPodMember(hosts, service, signal),
+    peersOf: ({ peers }) => peers,
+    rules: [(all) => fileMismatches(all, []), settingFindings],
+  };
+  const checked = await checkMembers(source, request);
+  const services = checked.answers.map(({ service }) => service);
+  const otherLists = membersRead(checked.answers).flatMap((member) => otherListOf(hosts, member));
   const answer = await hosts.view(signal, sameMomentMs);
-  if (answer.kind === 'failed')
+  if (answer.kind === 'failed') {
+    const lost = new Map(members.map((pod) => [pod, answer.reason]));
     return {
-      ...nothingFound,
-      checks,
+      ...withPlatformCheck(checked, request, lost),
       problems: [hostFault('the StatefulSet', answer.reason, 'make kubectl work')],
+      used: [],
     };
+  }
   const view = answer.value;
   const causes = await Promise.all(members.map((address) => whyPodIsDown(hosts, view, address, signal)));
   // A run begins with one server list, also if it will change the size.
@@ -63,8 +78,8 @@ export async function examinePods(
   const ofSet = isStatus
     ? [
         ...(obstacle === undefined ? templateFindings(view) : [obstacle]),
-        ...unreadDisks(hosts, view, [...services.values()]),
-        ...readyWithoutService(view, services.values()),
+        ...unreadDisks(hosts, view, services),
+        ...readyWithoutService(view, services),
         ...(await leftoverClaims(hosts, view, signal)),
       ]
     : [];
@@ -78,19 +93,51 @@ export async function examinePods(
   const pods = members.flatMap((address) => view.pods.get(address) ?? []);
   const ofClaims =
     depth === 'causes' ? [] : await checkClaims(hosts, pods, isStatus ? 'status' : 'run', signal);
-  const findings = worstFirst([...ofClaims, ...own, ...checks.findings]);
-  const examined = { ...nothingFound, checks: { ...checks, findings } };
-  if (plan === undefined) return examined;
-  // A finding without a host does not block a repair, but these must.
-  const problems =
-    obstacle === undefined ? await checkPodSteps(hosts, view, plan, signal) : [defectFault(obstacle)];
-  if (problems.some(({ kind }) => kind !== 'hint')) return { ...examined, problems };
-  const ofDisks = await plannedPodDisks(
-    { hosts, signal, ...(request.say && { say: request.say }) },
-    request,
-    findings,
+  // A container in a crash loop ends while it is read. A plan reads its disk through a second pod.
+  const crashing = services.flatMap(({ address, mode }) =>
+    mode === null && isCrashing(view, address, hosts.found.container) ? [address] : [],
   );
-  return { ...examined, problems: [...ofDisks, ...problems] };
+  const verdicts = withUnreadAsLasting(checked.verdicts, crashing);
+  const findings = worstFirst([
+    ...('kind' in ofClaims ? [] : ofClaims),
+    ...own,
+    ...withOneNoteOfPorts(checked.checks.findings),
+  ]);
+  const steady = members
+    .filter((pod) => !crashing.includes(pod))
+    .flatMap((pod) => serverView(hosts.cluster, pod) ?? []);
+  const { result: problems, lost } = await watchAnswers({ ...hosts, signal }, steady, async (watched) => {
+    if (plan === undefined) return [];
+    // A finding without a host does not block a repair, but these must.
+    const ofSteps =
+      obstacle === undefined ? await checkPodSteps(watched, view, plan, signal) : [defectFault(obstacle)];
+    if (ofSteps.some(({ kind }) => kind !== 'hint')) return ofSteps;
+    const work = { hosts: watched, signal, ...(request.say && { say: request.say }) };
+    return [...(await plannedPodDisks(work, request, findings)), ...ofSteps];
+  });
+  const unread = new Map([
+    ...lost,
+    ...('kind' in ofClaims ? members.map((pod) => [pod, ofClaims.reason] as const) : []),
+  ]);
+  return {
+    ...withPlatformCheck({ checks: { ...checked.checks, findings }, verdicts }, request, unread),
+    problems,
+    used: [],
+  };
+}
+
+function isCrashing(view: SetView, pod: Address, container: string): boolean {
+  return podState(view, pod, container).kind === 'crashed' || hasJustRestarted(view, pod, container);
+}
+
+function withUnreadAsLasting(verdicts: Verdicts, pods: readonly Address[]): Verdicts {
+  const lasting = ([pod, verdict]: readonly [Address, CheckVerdict]): readonly [Address, CheckVerdict] => [
+    pod,
+    verdict.kind === 'unread' && pods.includes(pod) ? notAvailable : verdict,
+  ];
+  return Object.fromEntries(
+    Object.entries(verdicts).map(([check, all]) => [check, new Map([...all].map(lasting))]),
+  );
 }
 
 /** `status` creates no second pod. */
@@ -114,55 +161,13 @@ function unreadDisks(
     );
 }
 
-interface CheckedServers {
-  readonly checks: MemberChecks;
-  readonly services: ReadonlyMap<Address, ServiceObservation>;
-  readonly otherLists: readonly MemberFinding[];
-}
-
-async function checkServers(
-  hosts: SetHosts,
-  request: ExamRequest,
-  observeService: ObserveService,
-  signal: AbortSignal,
-): Promise<CheckedServers> {
-  const { kubernetes: place, found, transport, reach, cluster } = hosts;
-  const services = new Map<Address, ServiceObservation>();
-  const members = new Map<Address, PlainMember>();
-  const checks = await checkMembers<PlainMember>(
-    {
-      transport,
-      signal,
-      reach,
-      observeService,
-      canRecover: true,
-      readMember: async (service) => {
-        const member = await readPodMember(hosts, service, signal);
-        services.set(service.address, service);
-        if (member.kind === 'known') members.set(service.address, member);
-        return member;
-      },
-      peersOf: ({ peers }) => peers,
-      rules: [(all) => fileMismatches(all, []), settingFindings],
-    },
-    request,
-  );
-  const findings = checks.findings.map((finding) => {
-    const member = finding.code === 'not-serving' ? members.get(finding.host ?? '') : undefined;
-    const known = member === undefined ? null : knownErrorOf(member);
-    return member === undefined || known === null
-      ? withPodRemedy(place, found.container, finding)
-      : withClusterFile(
-          knownErrorFinding(member.address, known, remedyInPod(member.address, known.message)),
-          request.clusterFile ?? '',
-        );
-  });
-  const otherLists = [...members.values()].flatMap(({ address, observed: { ensemble, observers = [] } }) => {
-    if (ensemble === null || (sameEnsemble(ensemble, cluster.ensemble) && observers.length === 0)) return [];
-    const seen = `its server list has ${describeEnsemble([...ensemble, ...observers])}, but the pods of the StatefulSet are ${describeEnsemble(cluster.ensemble)}`;
-    return [memberFinding('other-list', address, seen, sizeRemedy)];
-  });
-  return { checks: { ...checks, findings: withOneNoteOfPorts(findings) }, services, otherLists };
+function otherListOf(
+  { cluster }: SetHosts,
+  { address, observed: { ensemble, observers = [] } }: ConfiguredMember,
+): readonly MemberFinding[] {
+  if (ensemble === null || (sameEnsemble(ensemble, cluster.ensemble) && observers.length === 0)) return [];
+  const seen = `its server list has ${describeEnsemble([...ensemble, ...observers])}, but the pods of the StatefulSet are ${describeEnsemble(cluster.ensemble)}`;
+  return [memberFinding('other-list', address, seen, sizeRemedy)];
 }
 
 /** Few images have curl, and the operator can't install it. A note without a host stays out of the warnings of a plan. */
@@ -173,19 +178,36 @@ function withOneNoteOfPorts(findings: readonly MemberFinding[]): readonly Member
   return others.length === findings.length ? findings : [...others, note];
 }
 
+const kubelet: ServerStarter = {
+  unit: null,
+  sudoCommands: [],
+  stopsBy: 'nothing',
+  command: '',
+  isRepeated: false,
+  phrase: null,
+};
+
 /** Most images log to the standard output, which only the API can read. */
 async function readPodMember(
   hosts: SetHosts,
   service: ServiceObservation,
   signal: AbortSignal,
-): Promise<KnownHost<PlainMember> | HostUnknown> {
+): Promise<KnownHost<ConfiguredMember> | HostUnknown> {
   const { address } = service;
   const { kubernetes: place, found } = hosts;
   const observed = await observePod(hosts, address, signal, () => observeHost({ ...hosts, signal }, address));
-  // One finding says why no server was read.
-  if (observed.kind === 'unknown')
-    return found.servers === null ? { ...observed, obstacle: 'no-answer' } : observed;
-  const member = await readMember({ ...hosts, signal }, service, observed, {});
+  if (observed.kind === 'unknown') return observed;
+  const member = await readMember(
+    { ...hosts, signal },
+    {
+      view: knownServer(hosts.cluster, address),
+      starter: kubelet,
+      service,
+      observed,
+      remedy: (cure) => podRemedy(hosts, cure, address),
+    },
+    {},
+  );
   if (member.kind === 'unknown' || service.mode !== null || member.host.error.length > 0) return member;
   const errors = await errorsInLog({ place, signal }, address, found.container);
   return errors === null

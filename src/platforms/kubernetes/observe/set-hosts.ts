@@ -1,22 +1,22 @@
-// The pods of a StatefulSet as hosts of a plain ensemble, so that the same scripts and checks read their servers.
+// The pods of a StatefulSet as a site, so that the shared scripts and checks read their servers.
 
 import type { ClientReach } from '../../../clients/zookeeper/access.js';
+import type { Ports } from '../../../cluster-file/server-keys.js';
 import { type Address, type Ensemble, ensembleOf } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
-import type { Cluster } from '../../zookeeper/cluster-file/cluster-file.js';
+import { siteReach } from '../../../servers/access/client-access.js';
+import type { Site } from '../../../servers/site.js';
 import { findServer } from '../../zookeeper/managers/commands.js';
-import { refusingCommands } from '../../zookeeper/managers/registry.js';
-import { clientReach } from '../../zookeeper/observe/host-view.js';
 import { execTransport } from '../api/exec-transport.js';
 import { podConnector } from '../api/port-forward.js';
 import { ordinalOf, podInName, type RecentView, recentViews } from '../api/read-set.js';
-import type { PodServers, SetCluster } from '../cluster-file.js';
+import type { SetCluster } from '../cluster-file.js';
 import type { Resize } from '../examine/resize-obstacles.js';
 import { kubernetesTraits } from '../traits.js';
 
 /** A StatefulSet, and all ways to reach its pods. */
 export interface SetHosts extends SetCluster {
-  readonly cluster: Cluster;
+  readonly cluster: Site;
   readonly transport: Transport;
   readonly reach: ClientReach;
   readonly view: RecentView;
@@ -26,12 +26,13 @@ export interface SetHosts extends SetCluster {
 
 export function setHosts(described: SetCluster): SetHosts {
   const { kubernetes: place, found } = described;
-  const cluster = asPlainCluster(described);
+  const cluster = siteOfSet(described);
+  const connector = podConnector(place);
   return {
     ...described,
     cluster,
     transport: execTransport(place, found.container),
-    reach: clientReach(cluster, podConnector(place)),
+    reach: siteReach(cluster, () => connector),
     view: recentViews(place, found.uid),
   };
 }
@@ -61,45 +62,40 @@ export function votingPods({ found }: SetCluster): Ensemble {
   return ensembleOf(found.pods.flatMap(({ id, address, isVoter }) => (isVoter ? [{ id, address }] : [])));
 }
 
-/** If no server was read, only the ports are used, and they are the usual ones. */
-const unreadServers: PodServers = {
-  version: '',
-  clientPort: 2181,
-  quorumPort: 2888,
-  electionPort: 3888,
-  configuration: '/unknown',
-  dataDirectory: '/unknown',
-  dataLogDirectory: '/unknown',
-  workingDirectory: '/',
-  settings: {},
-  cacheSeconds: 0,
-};
+const usualPorts: Ports = { clientPort: 2181, quorumPort: 2888, electionPort: 3888 };
 
-export function asPlainCluster(described: SetCluster): Cluster {
-  const { schema, name, found, zookeeper, security } = described;
-  const servers = found.servers ?? unreadServers;
-  const { configuration, dataDirectory, dataLogDirectory, workingDirectory } = servers;
-  const { clientPort, quorumPort, electionPort, settings } = servers;
-  const version = servers.version || kubernetesTraits.zookeeper;
-  const unknown = { reason: 'Kubernetes starts it', remedy: 'act on its pod' };
-  return {
-    schema,
+/** If no server was read, the site has no paths, so no script runs in a pod. */
+export function siteOfSet(described: SetCluster): Site {
+  const {
     name,
-    platform: 'zookeeper',
-    idPolicy: 'explicit',
-    // Unused: `SetHosts` has the transport.
-    transport: 'local',
-    zookeeper: { ...zookeeper, version, clientPort, quorumPort, electionPort, settings },
+    found: { servers, pods },
+    zookeeper,
+    security,
+  } = described;
+  const { clientPort, quorumPort, electionPort } = servers ?? usualPorts;
+  const version = servers?.version || kubernetesTraits.zookeeper;
+  return {
+    name,
+    zookeeper: {
+      ...zookeeper,
+      version,
+      clientPort,
+      quorumPort,
+      electionPort,
+      settings: servers?.settings ?? {},
+    },
     security,
     ensemble: votingPods(described),
     // A certificate has the full name of its pod.
-    hosts: found.pods.map(({ address, names }) => ({
+    hosts: pods.map(({ address, names }) => ({
       address,
       standIn: names.find((one) => one.startsWith(`${address}.`)),
       aliases: [address, ...names],
-      directory: dataDirectory,
     })),
-    paths: { configuration, dataDirectory, dataLogDirectory, workingDirectory },
-    commands: refusingCommands(unknown, { running: findServer(configuration), enabled: 'exit 0' }),
+    // Kubernetes starts each pod again.
+    ...(servers && {
+      paths: servers,
+      commands: { running: findServer(servers.configuration), enabled: 'exit 0' },
+    }),
   };
 }

@@ -7,9 +7,14 @@ import { conditionOf, hasNoPath } from '../../../model/member-condition.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
 import type { DiskContent } from '../../../servers/disk/disk-content.js';
-import { lastingCauses, loggedCauses } from '../../zookeeper/recovery/check-start.js';
-import { checkClientPort, checkSpace, lacksSnapshot } from '../../zookeeper/recovery/check-targets.js';
-import type { AnsweringHost } from '../../zookeeper/recovery/read-hosts.js';
+import {
+  lastingCauses,
+  loggedCauses,
+  checkClientPort,
+  checkSpace,
+  lacksSnapshot,
+} from '../../../servers/recovery/check-target.js';
+import type { AnsweringHost } from '../../../servers/recovery/host-state.js';
 import { deletePod } from '../actions/end-pod.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { SetView } from '../api/read-set.js';

@@ -3,7 +3,7 @@ import { testTask } from '../../../../test/support/dcos/task-context.js';
 import { containerIn, createdAt, setObject } from '../../../../test/support/kubernetes-objects.js';
 import { claimedPod, standInSet } from '../../../../test/support/stand-in-set.js';
 import type { Platform } from '../../../engine/contract/platform.js';
-import type { SiteWork } from '../../zookeeper/recovery/recovery-site.js';
+import type { SiteWork } from '../../../servers/recovery/recovery-site.js';
 import { holdKey, recoveryKey } from '../observe/pod-state.js';
 import { podSite } from './pod-site.js';
 

@@ -10,7 +10,7 @@ import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { runHostScript } from '../../../servers/host/run-script.js';
 import { serverLibrary } from '../../../servers/host/shell-report.js';
 import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
-import { runOn } from '../../zookeeper/recovery/host-work.js';
+import { runOn } from '../../../servers/recovery/host-work.js';
 
 const reach = { transport: localTransport(), signal: new AbortController().signal };
 const at = (path: string) => new URL(path, import.meta.url);
@@ -46,7 +46,7 @@ test('a recovery keeps the data that it has put in place', async () => {
   for (const name of ['log.1', 'complete']) put(join(data, 'succession-recovery/run', name), 'recovered');
   const script = [
     setAsideLibrary,
-    shellFile(at('../../zookeeper/recovery/shell/new-data.sh'), ['epoch'])({ epoch: '9' }),
+    shellFile(at('../../../servers/recovery/shell/new-data.sh'), ['epoch'])({ epoch: '9' }),
     shellFile(at('./shell/replace-pod-data.sh'), ['server_id', 'new_stamp'])({
       server_id: '1',
       new_stamp: 'run/1',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { setObject } from '../../../../test/support/kubernetes-objects.js';
 import { claimedPod, standInSet } from '../../../../test/support/stand-in-set.js';
 import type { Platform } from '../../../engine/contract/platform.js';
-import type { SiteWork } from '../../zookeeper/recovery/recovery-site.js';
+import type { SiteWork } from '../../../servers/recovery/recovery-site.js';
 import { holdKey } from '../observe/pod-state.js';
 import { podSite } from './pod-site.js';
 

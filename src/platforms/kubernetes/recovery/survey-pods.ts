@@ -8,27 +8,27 @@ import { conditionOf, hasNoPath } from '../../../model/member-condition.js';
 import { formatList } from '../../../model/wording.js';
 import { runNameSchema } from '../../../planner/recovery/recovery.js';
 import { pause } from '../../../remote/pause.js';
+import { type HostState, type MissingHost, readHostState } from '../../../servers/recovery/host-state.js';
 import type {
   LocalHistory,
   RecoveryRefusal,
   RecoveryRequest,
   RecoverySurvey,
-} from '../../contract/recovery-request.js';
-import { findSource } from '../../zookeeper/recovery/find-source.js';
-import { type HostState, type MissingHost, readHostState } from '../../zookeeper/recovery/read-hosts.js';
-import { forgetReadings, type ReadingHosts } from '../../zookeeper/recovery/read-sources.js';
+} from '../../../servers/recovery/recovery-request.js';
+import { findSource } from '../../../servers/recovery/find-source.js';
+import { forgetReadings, type ReadingHosts } from '../../../servers/recovery/read-sources.js';
 import {
   foreignRecovery,
   leadersAmong,
   surveyResult,
   withDisks,
-} from '../../zookeeper/recovery/survey-result.js';
+} from '../../../servers/recovery/survey-result.js';
 import type { Pod } from '../api/objects.js';
 import { staleMs } from '../api/port-forward.js';
 import { ordinalOf, type SetView } from '../api/read-set.js';
 import { claimFaults } from '../examine/deleted-claims.js';
 import { hasHold, holdingRun, holdKey, podState } from '../observe/pod-state.js';
-import { newPodProblems, orderProblems, requestFaults, setFaults } from './check-pods.js';
+import { newPodProblems, orderProblems, setFaults, requestFaults } from './check-pods.js';
 import { type DiskReaders, type SetWork, withDiskReaders } from './pod-disks.js';
 
 interface Surveyor extends Required<SetWork> {

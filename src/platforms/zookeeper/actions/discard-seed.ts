@@ -2,7 +2,7 @@ import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { type DiskFate, diskFate } from '../../../servers/keep/disk-fate.js';
-import { diskOwnerOf, diskSiteOf } from '../observe/disk-site.js';
+import { diskOwnerOf, diskSiteOf } from '../../../servers/read/disk-site.js';
 import { clientReach } from '../observe/host-view.js';
 import { checkPortsClosed } from './fence.js';
 import { type ActionTarget, runScript } from './run-script.js';
@@ -33,7 +33,7 @@ export async function discardSeed(target: ActionTarget): Promise<Outcome> {
 
 function fateOfSeed({ hosts, host, disks }: ActionTarget): Promise<DiskFate> {
   const { dial, clientPort, access } = clientReach(hosts.cluster);
-  const site = diskSiteOf(hosts, async (address) => ({
+  const site = diskSiteOf(hosts, clientReach(hosts.cluster), async (address) => ({
     ...(await observeService(dial(address), clientPort(address), { signal: hosts.signal, access })),
     address,
   }));

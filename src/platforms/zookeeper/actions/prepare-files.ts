@@ -7,20 +7,17 @@ import type { WriteListAction } from '../../../engine/contract/action.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { type Address, addressesIn, describeEnsemble, type Ensemble, idOf } from '../../../model/ensemble.js';
 import { failed } from '../../../engine/contract/outcome.js';
+import type { Ownership } from '../../../servers/change/change-files.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostView } from '../observe/host-view.js';
-import { observeHost, type ObservedServer } from '../observe/observe-host.js';
-import { type Ownership, ownershipOn } from '../observe/ownership.js';
+import { observeHost, type ObservedServer } from '../../../servers/read/observe-host.js';
+import { ownershipOn } from '../observe/ownership.js';
 import { withSettings } from '../server-list/edit-settings.js';
 import { runListCommand } from '../server-list/list-command.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';
 import { withRole } from '../server-list/seed-files.js';
-import {
-  type MemberFiles,
-  type NewMemberFiles,
-  type ServerFiles,
-  withList,
-} from '../server-list/server-files.js';
+import type { ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import { type MemberFiles, type NewMemberFiles, withList } from '../server-list/with-list.js';
 import type { ActionTarget } from './run-script.js';
 
 /** A server, and the server list that it gets. */

@@ -22,11 +22,12 @@ import type { ReconfigureAction, RemoveVoterAction } from '../../../engine/contr
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { actionReport } from '../../../servers/host/shell-report.js';
-import { connectionsLibrary, hostScript } from '../observe/host-script.js';
+import { connectionsLibrary, hostScript } from '../../../servers/read/host-script.js';
+import { hostListed, portsAt } from '../../../servers/site.js';
 import { withLimit } from '../../../time/limit.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
-import { credentialsFor, credentialsVariable } from '../security/credentials.js';
-import { clientReach, hostListed, hostView, plannedEnsemble, portsAt } from '../observe/host-view.js';
+import { credentialsFor, credentialsVariable } from '../../../servers/access/credentials.js';
+import { clientReach, hostView, plannedEnsemble } from '../observe/host-view.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import { invariant } from '../../../model/invariant.js';
 import { valueLike } from '../server-list/rewrite-list.js';

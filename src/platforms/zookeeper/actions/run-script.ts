@@ -6,8 +6,12 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import type { CommandResult } from '../../../remote/transport.js';
-import { asServerLibrary } from '../../../servers/examine/read-server.js';
-import { actionReport, attributesLibrary } from '../../../servers/host/shell-report.js';
+import {
+  type Ownership,
+  fileLibraries,
+  changeLimitMs,
+  scriptOutcome,
+} from '../../../servers/change/change-files.js';
 import { diskMarksLibrary } from '../../../servers/reboot/boot-id.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import {
@@ -15,25 +19,14 @@ import {
   hostScript,
   secondServerLibrary,
   serverLogLibrary,
-} from '../observe/host-script.js';
+} from '../../../servers/read/host-script.js';
 import { clientReach, type HostView, hostView } from '../observe/host-view.js';
-import { type Ownership, unknownOwnership } from '../observe/ownership.js';
 import { checkListAfterStart } from '../server-list/list-command.js';
-import type { ServerFiles } from '../server-list/server-files.js';
-import { awaitSuccessor } from './await-successor.js';
-import { explainScriptFailure } from './explain-failure.js';
+import type { ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import { awaitSuccessor } from '../../../servers/change/await-successor.js';
 import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
 import type { RunDisks } from '../../../engine/contract/kept-disk.js';
 
-const lockFile = shellFile(new URL('../shell/lock.sh', import.meta.url));
-const serverReadsFile = shellFile(new URL('../shell/server-reads.sh', import.meta.url));
-const filesFile = shellFile(new URL('../shell/files.sh', import.meta.url), [
-  'dynamic',
-  'configuration_folder_owner',
-  'configuration_owner',
-  'data_owner',
-  'log_owner',
-]);
 const serviceFile = shellFile(new URL('../shell/service.sh', import.meta.url), [
   'start_command',
   'stop_command',
@@ -44,9 +37,6 @@ const serviceFile = shellFile(new URL('../shell/service.sh', import.meta.url), [
   'client_port',
 ]);
 const dataFile = shellFile(new URL('../shell/data.sh', import.meta.url), ['freed']);
-
-/** The slowest action is the stop of a server that hangs: systemd waits 90 s before it kills the process. */
-const usualLimitMs = 150_000;
 
 export interface ActionTarget {
   readonly hosts: ClusterHosts;
@@ -114,30 +104,21 @@ export async function awaitIdle(hosts: ClusterHosts, address: Address): Promise<
   return host && runScript({ hosts, host }, ':');
 }
 
-/** Nothing shows what has happened on the host. */
-export function unknownOn({ address }: HostView, reason: string): Outcome {
-  return { kind: 'unknown', reason, evidence: [], remedy: `check the server on ${address}` };
-}
-
 async function execute(
   target: Omit<ActionTarget, 'knownObservers'>,
   script: ShellPart,
   options: ScriptOptions,
-): Promise<{ readonly outcome: Outcome; readonly failureCode?: string | undefined }> {
+): Promise<ReturnType<typeof scriptOutcome>> {
   const { host } = target;
   const result = await send(target, hostScript(host, librariesFor(target, options), script), options);
-  if (result.kind === 'unknown') return { outcome: unknownOn(host, result.reason) };
-  const { evidence, code, detail } = actionReport(result);
-  if (result.status === 0) return { outcome: { kind: 'done', evidence } };
-  const outcome = { kind: 'failed', evidence, ...explainScriptFailure(host, code, detail) } as const;
-  return { outcome, failureCode: code };
+  return scriptOutcome(host, result);
 }
 
 /** With `successors`, the standard input stays open until the server can start. */
 async function send(
   { hosts: { cluster, transport, signal }, host }: Pick<ActionTarget, 'hosts' | 'host'>,
   text: string,
-  { newFiles, input, successors, limitMs: timeoutMs = usualLimitMs }: ScriptOptions,
+  { newFiles, input, successors, limitMs: timeoutMs = changeLimitMs }: ScriptOptions,
 ): Promise<CommandResult> {
   const stdin = newFiles === undefined ? '' : standardInputOf(newFiles);
   if (successors === undefined)
@@ -154,24 +135,14 @@ async function send(
 
 function librariesFor(
   { host, freed = '' }: Pick<ActionTarget, 'host' | 'freed'>,
-  { newFiles, isInUse = false, ownership = unknownOwnership }: ScriptOptions,
+  { newFiles, isInUse = false, ownership }: ScriptOptions,
 ): ShellPart {
   const { commands, ports } = host;
   return [
     serverLogLibrary(host),
     connectionsLibrary,
     secondServerLibrary,
-    lockFile({}),
-    attributesLibrary,
-    asServerLibrary,
-    serverReadsFile({}),
-    filesFile({
-      dynamic: newFiles?.files.dynamic?.path ?? '',
-      configuration_folder_owner: ownership.configurationFolder,
-      configuration_owner: ownership.configuration,
-      data_owner: ownership.data,
-      log_owner: ownership.log,
-    }),
+    fileLibraries(ownership, newFiles?.files.dynamic?.path),
     serviceFile({
       start_command: commands.start,
       stop_command: commands.stop,

@@ -5,14 +5,16 @@ import type { SeedBesideAction } from '../../../engine/contract/action.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address, Ensemble } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { type Cluster, type ClusterHosts, syncTimeMs } from '../cluster-file/cluster-file.js';
+import { unknownOn } from '../../../servers/change/change-files.js';
+import { syncTimeMs } from '../../../servers/site.js';
+import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { type HostView, hostView } from '../observe/host-view.js';
 import { withFurther } from '../server-list/edit-settings.js';
 import { listSettings } from '../server-list/new-member-files.js';
 import { propertyKey, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { isListLine } from '../../../servers/zoo-cfg/server-list.js';
 import { readMemberFiles } from './prepare-files.js';
-import { type ActionTarget, runScript, unknownOn } from './run-script.js';
+import { type ActionTarget, runScript } from './run-script.js';
 
 const seedBesideFile = shellFile(new URL('../shell/seed-beside.sh', import.meta.url), [
   'needs_client_port',

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { dialAddress } from '../../../servers/site.js';
 import { type Cluster, parseClusterFile, renderClusterFile } from './cluster-file.js';
 import { withHosts } from './contradictions.js';
-import { dialAddress, hostView, plannedEnsemble } from '../observe/host-view.js';
+import { hostView, plannedEnsemble } from '../observe/host-view.js';
 
 const text = `schema: succession.cluster/1
 name: payments

@@ -1,5 +1,6 @@
 import { stringify } from 'yaml';
 import * as z from 'zod';
+import { isLine, lineRule, portKeys } from '../../../cluster-file/server-keys.js';
 import { ensembleOf } from '../../../model/ensemble.js';
 import type { Checked } from '../../../model/fault.js';
 import { addressSettingsSchema, allNames } from '../../../servers/addresses/address-settings.js';
@@ -7,23 +8,12 @@ import { parseClusterDocument, readDocument } from '../../../cluster-file/cluste
 import type { HostReach } from '../../../servers/host/run-script.js';
 import { type HostPlaces, valueAt } from '../../../cluster-file/plain-hosts.js';
 import { clusterName, notifySchema, sshSchema } from '../../../cluster-file/cluster-keys.js';
-import {
-  address,
-  commandsSchema,
-  hostKeys,
-  isLine,
-  lineRule,
-  pathsKeys,
-  pathsSchema,
-  portKeys,
-} from './host-keys.js';
+import type { SettingValue } from '../../../servers/site.js';
+import { address, commandsSchema, hostKeys, pathsKeys, pathsSchema } from './host-keys.js';
 import { contradictionsIn, membersWithoutHost, withHosts } from './contradictions.js';
-import { securitySchema } from '../security/security-keys.js';
+import { securitySchema } from '../../../servers/access/security-keys.js';
 
 const settingSchema = z.union([z.string(), z.number(), z.boolean()]);
-
-/** The value of a key in `zoo.cfg`. */
-export type SettingValue = z.infer<typeof settingSchema>;
 
 /** Why a server would not start with this setting; null: it would. */
 function faultOfSetting(key: string, value: SettingValue): string | null {
@@ -169,19 +159,4 @@ export function parseClusterFile(text: string, fileName: string): Checked<Cluste
 /** The text of a complete file. */
 export function renderClusterFile(cluster: Cluster): string {
   return stringify(cluster, { lineWidth: 0 });
-}
-
-/**
- * The servers' limit for a follower that copies the leader's data: `initLimit` × `tickTime` in ms
- * (`Learner.syncWithLeader`). Null: a setting is missing or is not a number.
- */
-export function syncTimeMs(setting: (key: string) => SettingValue | undefined): number | null {
-  const ms = Number(setting('initLimit') ?? Number.NaN) * Number(setting('tickTime') ?? Number.NaN);
-  return Number.isFinite(ms) && ms > 0 ? ms : null;
-}
-
-/** `tickTime` in ms; by default 2000, as in ZooKeeper's `zoo_sample.cfg`. */
-export function tickOf(cluster: Cluster): number {
-  const tick = Number(cluster.zookeeper.settings['tickTime'] ?? 2000);
-  return Number.isFinite(tick) && tick > 0 ? tick : 2000;
 }

@@ -2,29 +2,12 @@
 
 import * as z from 'zod';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
+import { portSchema, isLine, lineRule } from '../../../cluster-file/server-keys.js';
 import { withPlainBlanks } from '../../../model/saved-text.js';
 import { addressSchema } from '../../../cluster-file/cluster-keys.js';
 
 /** An address of a plain ensemble. */
 export const address = addressSchema('ip-or-host-name');
-
-/** What `isLine` requires. */
-export const lineRule = 'must be one line, without control characters and without a backslash at its end';
-
-/**
- * A second line, or a line that continues on the next one, would change other settings of a new member's
- * zoo.cfg.
- */
-export function isLine(text: string): boolean {
-  return !/\p{Cc}|\\$/u.test(text);
-}
-
-const port = z.number().int().min(1).max(65_535);
-
-export const portKeys = { clientPort: port, quorumPort: port, electionPort: port };
-
-/** The ports of a server: for clients, for followers, and for elections. */
-export type Ports = Readonly<Record<keyof typeof portKeys, number>>;
 
 const template = z
   .string()
@@ -74,9 +57,6 @@ const containerSchema = z
   })
   .readonly();
 
-/** A container, and the program that manages it. */
-export type ContainerName = z.infer<typeof containerSchema>;
-
 export const pathsKeys = z.strictObject({
   /** The file `zoo.cfg`. */
   configuration: absolute,
@@ -99,9 +79,9 @@ export const hostKeys = z.strictObject({
   /** Instead of those of the cluster. */
   paths: pathsSchema.optional(),
   commands: commandsSchema.optional(),
-  clientPort: port.optional(),
-  quorumPort: port.optional(),
-  electionPort: port.optional(),
+  clientPort: portSchema.optional(),
+  quorumPort: portSchema.optional(),
+  electionPort: portSchema.optional(),
   /** Further addresses for the server line of a new member, where those of the others have several. */
   otherAddresses: z.array(address).readonly().optional(),
   /** In the file of a run: the member whose new machine this is. */

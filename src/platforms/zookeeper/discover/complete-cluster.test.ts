@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { foundEnsemble, serverProcess } from '../../../../test/support/zookeeper/server-process.js';
+import { hostWith } from '../../../servers/site.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { parseGivenFile } from '../cluster-file/given-file.js';
-import { hostView, hostWith } from '../observe/host-view.js';
+import { hostView } from '../observe/host-view.js';
 import { contradictions } from '../examine/file-faults.js';
 import { resolvedCluster } from './complete-cluster.js';
 import { type FoundMember, memberOn } from './found-member.js';

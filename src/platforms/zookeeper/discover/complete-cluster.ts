@@ -5,11 +5,13 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ReachabilityMonitor } from '../../../clients/reachability-monitor.js';
 import { sendFourLetterWord } from '../../../clients/zookeeper/four-letter.js';
 import { serverVersionIn } from '../../../clients/zookeeper/four-letter-answers.js';
+import type { Ports } from '../../../cluster-file/server-keys.js';
 import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { Checked, Fault } from '../../../model/fault.js';
 import { capital } from '../../../model/wording.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
+import type { SettingValue } from '../../../servers/site.js';
 import type { FindEarlierFiles } from '../../contract/live-cluster.js';
 import { skippingTransport } from '../../contract/skip-unreachable.js';
 import { transportFor } from '../../../servers/connections/transport-for.js';
@@ -18,12 +20,11 @@ import {
   type GivenCluster,
   parseClusterFile,
   renderClusterFile,
-  type SettingValue,
 } from '../cluster-file/cluster-file.js';
-import type { ClusterHost, Ports } from '../cluster-file/host-keys.js';
+import type { ClusterHost } from '../cluster-file/host-keys.js';
 import { type Aliases, findAliases } from './aliases.js';
 import { withEarlierFacts } from './earlier-facts.js';
-import { secureClient } from '../security/client-access.js';
+import { secureClient } from '../../../servers/access/client-access.js';
 import {
   aloneOrNone,
   type FoundMember,

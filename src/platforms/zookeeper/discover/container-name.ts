@@ -3,8 +3,8 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { printed, readHost } from '../../../servers/host/run-script.js';
+import type { ContainerName } from '../../../servers/site.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
-import type { ContainerName } from '../cluster-file/host-keys.js';
 import { mapCommands } from '../managers/service-manager.js';
 
 /** `NAME IMAGE` of each container, also of those that never ran. */

@@ -8,6 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { Checked } from '../../../model/fault.js';
 import { type HostReach, runHostScript } from '../../../servers/host/run-script.js';
+import { portsAt } from '../../../servers/site.js';
 import type { EarlierFile } from '../../contract/live-cluster.js';
 import {
   type Cluster,
@@ -16,8 +17,8 @@ import {
   renderClusterFile,
 } from '../cluster-file/cluster-file.js';
 import { withHosts } from '../cluster-file/contradictions.js';
-import { hostView, portsAt } from '../observe/host-view.js';
-import { type ObservedServer, observeHost } from '../observe/observe-host.js';
+import { hostView } from '../observe/host-view.js';
+import { type ObservedServer, observeHost } from '../../../servers/read/observe-host.js';
 import type { ClusterHost } from '../cluster-file/host-keys.js';
 import { detectService } from '../managers/registry.js';
 import type { FoundMember } from './found-member.js';

@@ -7,10 +7,10 @@ import type { Address } from '../../../model/ensemble.js';
 import { emptyQuorumDanger } from '../../../model/empty-servers.js';
 import { formatList } from '../../../model/wording.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import { listFileOf, type ServerFiles } from '../server-list/server-files.js';
+import { listFileOf, type ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
 import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
 import { type ListedServer, readServerList } from '../../../servers/zoo-cfg/server-list.js';
-import { standaloneLines } from '../server-list/standalone.js';
+import { standaloneLines } from '../../../servers/zoo-cfg/standalone.js';
 import type { ServerProcess } from '../managers/server-process.js';
 import type { HostServers } from './read-servers.js';
 

@@ -8,7 +8,7 @@ import { serverLibrary } from '../../../servers/host/shell-report.js';
 import { bootLibrary } from '../managers/by-hand.js';
 import { processLibrary } from '../managers/commands.js';
 import { containerLibrary } from '../managers/container.js';
-import { ownerSignsLibrary } from '../managers/owners.js';
+import { ownerSignsLibrary } from '../../../servers/read/owners.js';
 import { serviceManagers } from '../managers/registry.js';
 import {
   filesSchema,

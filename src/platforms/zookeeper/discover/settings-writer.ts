@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import { serviceManagers } from '../managers/registry.js';
 import type { ServerProcess } from '../managers/server-process.js';
-import { writesItsList } from '../server-list/server-files.js';
+import { writesItsList } from '../../../servers/zoo-cfg/server-files.js';
 
 const startTimeFile = shellFile(new URL('./shell/start-time.sh', import.meta.url), ['supervisors']);
 

@@ -4,9 +4,9 @@
 import { hasSecret } from '../../../model/secrets.js';
 import { emptyQuorumWarning, emptyServersGuide } from '../../../model/empty-servers.js';
 import { capital, formatList } from '../../../model/wording.js';
-import { isSettingOn } from '../../../servers/examine/read-server.js';
+import { isSettingOn } from '../../../servers/read/read-server.js';
 import type { GivenCluster } from '../cluster-file/cluster-file.js';
-import { ownersOf } from '../managers/owners.js';
+import { ownersOf } from '../../../servers/read/owners.js';
 import { detectService } from '../managers/registry.js';
 import type { DetectedService } from '../managers/service-manager.js';
 import type { FoundEnsemble } from './complete-cluster.js';

@@ -11,8 +11,9 @@ import {
   type Direction,
   type NeededConnection,
 } from '../../../servers/host/check-connections.js';
+import { dialAddress, portsAt } from '../../../servers/site.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
-import { dialAddress, hostView, portsAt } from '../observe/host-view.js';
+import { hostView } from '../observe/host-view.js';
 
 /**
  * Checks that each new member and the running members of its ensemble reach each other.

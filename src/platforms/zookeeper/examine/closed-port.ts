@@ -7,7 +7,7 @@ import { printed, readHost, readServer } from '../../../servers/host/run-script.
 import { type Obstacle, portLibrary, portsScript } from '../../../servers/host/blocked-ports.js';
 import { outputLibrary } from '../../../servers/host/shell-report.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../observe/host-script.js';
+import { hostScript } from '../../../servers/read/host-script.js';
 import type { HostView } from '../observe/host-view.js';
 
 const countResets = shellFile(new URL('./shell/count-resets.sh', import.meta.url));

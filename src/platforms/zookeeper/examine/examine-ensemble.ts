@@ -6,22 +6,23 @@ import type { KnownObserver } from '../../../engine/contract/observer.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { isPlainRestart } from '../../../planner/work/stage-work.js';
-import { checkMembers } from '../../../servers/examine/check-members.js';
-import { isSettingOn } from '../../../servers/examine/read-server.js';
-import type { EnsembleRule } from '../../../servers/examine/rules.js';
+import { checkMembers, type CheckedMembers } from '../../../servers/examine/check-members.js';
+import { withPlatformCheck, watchAnswers } from '../../../servers/examine/lost-answers.js';
+import { isSettingOn, hasProcess } from '../../../servers/read/read-server.js';
+import { type EnsembleRule, membersRead } from '../../../servers/examine/rules.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { clientReach, hostView } from '../observe/host-view.js';
+import { clientReach, hostView, type HostView } from '../observe/host-view.js';
 import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
-import { observeHost } from '../observe/observe-host.js';
+import { observeHost } from '../../../servers/read/observe-host.js';
 import { checkPlannedHosts } from './check-hosts.js';
-import { fileMismatches } from './file-checks.js';
+import { fileMismatches } from '../../../servers/examine/file-checks.js';
 import { nameCacheFindings } from './name-checks.js';
 import { optionFindings } from './option-checks.js';
 import { ownerFaults, ownerFindings } from './owner-checks.js';
-import { type PlainMember, readMember, readNewHost, type StartReading } from './read-member.js';
-import { settingFindings } from './setting-checks.js';
+import { settingFindings } from '../../../servers/examine/setting-checks.js';
+import { type PlainMember, readNewHost, type PlainStart, readPlainMember } from './plain-member.js';
 import { addressFindings, rightFindings, startFindings } from './start-checks.js';
-import { diskSiteOf } from '../observe/disk-site.js';
+import { diskSiteOf } from '../../../servers/read/disk-site.js';
 import { plannedDiskProblems } from '../../../servers/keep/planned-disks.js';
 
 /** Read-only. */
@@ -31,23 +32,43 @@ export async function examineEnsemble(
   observers: readonly KnownObserver[],
   observeService: (address: Address) => Promise<ServiceObservation>,
 ): Promise<Examination> {
-  const { plan } = request;
+  const { plan, members, added = [] } = request;
+  const viewsOf = (addresses: readonly Address[]): readonly HostView[] =>
+    addresses.flatMap((address) => hostView(hosts.cluster, address) ?? []);
   const readings = new Map<Address, ReturnType<typeof observeHost>>();
-  const observeOnce = (address: Address): ReturnType<typeof observeHost> => {
-    const reading = readings.get(address) ?? observeHost(hosts, address);
-    readings.set(address, reading);
-    return reading;
+  const { result, lost } = await watchAnswers(hosts, viewsOf([...members, ...added]), async (watched) => {
+    // Only the checks of a plan keep this reading: those of the members take a second look.
+    const observeOnce = (address: Address): ReturnType<typeof observeHost> => {
+      const reading = readings.get(address) ?? observeHost(plan === undefined ? hosts : watched, address);
+      readings.set(address, reading);
+      return reading;
+    };
+    const [checked, starts, ofSteps] = await Promise.all([
+      checkPlainMembers(hosts, request, observeOnce, observeService),
+      Promise.all(viewsOf(added).map((view) => readNewHost(watched, view))),
+      plan === undefined ? [] : checkPlannedHosts(watched, plan, observers, observeOnce, observeService),
+    ]);
+    const site = diskSiteOf(watched, clientReach(hosts.cluster), observeService);
+    return {
+      ...checked,
+      starts,
+      ofSteps,
+      ofDisks: await plannedDiskProblems(site, request, checked.checks.findings),
+    };
+  });
+  const { checks, verdicts, answers, starts, ofSteps, ofDisks } = result;
+  const [read, newHosts] = [membersRead(answers), starts.filter((host) => host !== null)];
+  const ofAdded = newHosts.flatMap((host) => newHostFindings(host, read.filter(hasProcess)));
+  const changesFiles = plan?.stages.every(isPlainRestart) === false;
+  return {
+    ...withPlatformCheck(
+      { checks: { ...checks, findings: [...checks.findings, ...ofAdded] }, verdicts },
+      request,
+      lost,
+    ),
+    problems: [...ofDisks, ...(changesFiles ? ownerFaults(read, newHosts) : []), ...ofSteps],
+    used: [],
   };
-  const [examined, problems] = await Promise.all([
-    checkPlainMembers(hosts, request, observeOnce, observeService),
-    plan === undefined ? [] : checkPlannedHosts(hosts, plan, observers, observeOnce, observeService),
-  ]);
-  const ofDisks = await plannedDiskProblems(
-    diskSiteOf(hosts, observeService),
-    request,
-    examined.checks.findings,
-  );
-  return { ...examined, problems: [...ofDisks, ...examined.problems, ...problems], used: [] };
 }
 
 /** The checks of the members on this platform alone. Each gets all members whose server runs. */
@@ -65,15 +86,9 @@ async function checkPlainMembers(
   request: ExamRequest,
   observeOnce: (address: Address) => ReturnType<typeof observeHost>,
   observeService: (address: Address) => Promise<ServiceObservation>,
-): Promise<Pick<Examination, 'checks' | 'problems'>> {
-  const added = Promise.all(
-    (request.added ?? [])
-      .flatMap((address) => hostView(hosts.cluster, address) ?? [])
-      .map((view) => readNewHost(hosts, view)),
-  );
-  const members = new Map<Address, PlainMember>();
+): Promise<CheckedMembers<PlainMember>> {
   const notFound = new Map<Address, MemberFinding>();
-  const checks = await checkMembers<PlainMember>(
+  const checked = await checkMembers<PlainMember>(
     {
       ...hosts,
       reach: clientReach(hosts.cluster),
@@ -90,10 +105,9 @@ async function checkPlainMembers(
           notFound.set(address, notFoundFinding(address));
           return { kind: 'unknown', address, obstacle: 'no-answer', reason: 'its files are not known' };
         }
-        const member =
-          observed.kind === 'unknown' ? observed : await readMember(hosts, service, observed, request);
-        if (member.kind === 'known') members.set(address, member);
-        return member;
+        return observed.kind === 'unknown'
+          ? observed
+          : await readPlainMember(hosts, service, observed, request);
       },
       // On one machine, no firewall is between the servers.
       peersOf: ({ peers }) => (hosts.cluster.transport === 'local' ? [] : peers),
@@ -101,14 +115,8 @@ async function checkPlainMembers(
     },
     request,
   );
-  const newHosts = (await added).filter((host) => host !== null);
-  const models = [...members.values()].filter(({ host }) => host.account !== undefined);
-  const ofAdded = newHosts.flatMap((host) => newHostFindings(host, models));
-  const changesFiles = request.plan?.stages.every(isPlainRestart) === false;
-  return {
-    checks: { ...checks, findings: [...notFound.values(), ...checks.findings, ...ofAdded] },
-    problems: changesFiles ? ownerFaults([...members.values()], newHosts) : [],
-  };
+  const { checks } = checked;
+  return { ...checked, checks: { ...checks, findings: [...notFound.values(), ...checks.findings] } };
 }
 
 /** Whether the paths of this member are those of a server that runs on the same machine. Discovery assumes them for a stopped one. */
@@ -137,10 +145,7 @@ function notFoundFinding(address: Address): MemberFinding {
 }
 
 /** A new member gets the `zoo.cfg` of a member, with the settings of the cluster file. */
-export function newHostFindings(
-  host: StartReading,
-  members: readonly PlainMember[],
-): readonly MemberFinding[] {
+export function newHostFindings(host: PlainStart, members: readonly PlainMember[]): readonly MemberFinding[] {
   const key = 'quorumListenOnAllIPs';
   const listensEverywhere =
     String(host.view.settings[key]) === 'true' ||

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { nameCacheFindings } from './name-checks.js';
-import type { PlainMember } from './read-member.js';
+import type { PlainMember } from './plain-member.js';
 
 const daySeconds = 86_400;
 const forEver = { host: { options: ['-Dsun.net.inetaddr.ttl=-1'] } };

@@ -7,9 +7,9 @@ import { memberFinding, type MemberFinding } from '../../../engine/contract/memb
 import { isIpAddress } from '../../../model/address.js';
 import { resolvesNamesAgain } from '../../../model/family.js';
 import { formatList } from '../../../model/wording.js';
-import { restartRemedy } from '../../../servers/examine/read-server.js';
-import { cacheSecondsOf, shortCacheSeconds } from './name-cache.js';
-import type { PlainMember } from './read-member.js';
+import { restartRemedy } from '../../../servers/read/read-server.js';
+import { cacheSecondsOf, shortCacheSeconds } from '../../../servers/read/name-cache.js';
+import type { PlainMember } from './plain-member.js';
 
 export function nameCacheFindings(members: readonly PlainMember[]): readonly MemberFinding[] {
   return members.flatMap((member) => {

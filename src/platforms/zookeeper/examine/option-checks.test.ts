@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { optionFindings } from './option-checks.js';
-import type { PlainMember } from './read-member.js';
+import type { PlainMember } from './plain-member.js';
 
 test.each([
   [{}, []],

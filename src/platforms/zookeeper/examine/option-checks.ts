@@ -3,10 +3,10 @@
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { hasSecret } from '../../../model/secrets.js';
 import { bytesWords, formatList } from '../../../model/wording.js';
-import { effectiveSettings, restartRemedy } from '../../../servers/examine/read-server.js';
-import { optionName } from './next-options.js';
-import type { PlainMember } from './read-member.js';
+import { effectiveSettings, restartRemedy } from '../../../servers/read/read-server.js';
+import { optionName } from '../../../servers/read/next-options.js';
 import { bufferBytesOf } from '../../../servers/examine/large-transactions.js';
+import type { PlainMember } from './plain-member.js';
 
 export function optionFindings(members: readonly PlainMember[]): readonly MemberFinding[] {
   return members.flatMap((member) => {

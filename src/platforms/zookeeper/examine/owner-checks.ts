@@ -2,10 +2,10 @@
 
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
-import { type Owner, ownersOf } from '../managers/owners.js';
-import type { PlainMember, StartReading } from './read-member.js';
+import { type Owner, ownersOf } from '../../../servers/read/owners.js';
+import type { PlainMember, PlainStart } from './plain-member.js';
 
-function ownersOn({ view, start }: StartReading, text: string): readonly Owner[] {
+function ownersOn({ view, start }: PlainStart, text: string): readonly Owner[] {
   return ownersOf({ configuration: view.configurationPath, text, ownerSign: start.ownerSign });
 }
 
@@ -22,7 +22,7 @@ export function ownerFindings(member: PlainMember): readonly MemberFinding[] {
 /** The owners that forbid a change of files or members. A host of `added` gets the `zoo.cfg` of a member. */
 export function ownerFaults(
   members: readonly PlainMember[],
-  added: readonly StartReading[] = [],
+  added: readonly PlainStart[] = [],
 ): readonly HostProblem[] {
   const texts = [
     ...members.map((member) => [member, zooCfgOf(member)] as const),

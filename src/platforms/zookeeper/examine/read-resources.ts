@@ -11,11 +11,11 @@ import {
   spaceSchema,
   type SpaceUse,
 } from '../../../servers/examine/free-space.js';
-import { asServerLibrary } from '../../../servers/examine/read-server.js';
+import { asServerLibrary } from '../../../servers/read/read-server.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import { hostScript } from '../observe/host-script.js';
+import { hostScript } from '../../../servers/read/host-script.js';
 import type { HostView } from '../observe/host-view.js';
 import { bootLibrary } from '../managers/by-hand.js';
 import { requiredCommands } from '../managers/service-manager.js';

@@ -11,7 +11,8 @@ import type { HostView } from '../observe/host-view.js';
 import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
 import { ownValue } from '../server-list/own-value.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import { listOf, type MemberFiles, type ServerFiles } from '../server-list/server-files.js';
+import { listOf, type ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import type { MemberFiles } from '../server-list/with-list.js';
 
 /**
  * Keys of the server list, the addresses where a server listens, and places on the disk: they can differ from

@@ -2,9 +2,9 @@
 
 import { memberFinding, type MemberFinding, unchecked } from '../../../engine/contract/member-checks.js';
 import { isLoopback } from '../../../model/address.js';
-import { isSettingOn, restartRemedy } from '../../../servers/examine/read-server.js';
+import { isSettingOn, restartRemedy } from '../../../servers/read/read-server.js';
 import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
-import type { PlainMember, StartReading } from './read-member.js';
+import type { PlainMember, PlainStart } from './plain-member.js';
 
 export function startFindings(member: PlainMember): readonly MemberFinding[] {
   return [
@@ -56,7 +56,7 @@ function programFindings({ address, view, start, next }: PlainMember): readonly 
 
 /** A server opens its election port and its quorum port at the address that its own name has on its own host. */
 export function addressFindings(
-  { view: { address, dial, configurationPath }, start, ownName }: StartReading,
+  { view: { address, dial, configurationPath }, start, ownName }: PlainStart,
   listensEverywhere: boolean,
 ): readonly MemberFinding[] {
   const { ownAddress, localAddress } = start;
@@ -74,7 +74,7 @@ export function addressFindings(
 }
 
 /** Whether our account may stop and start the server. */
-export function rightFindings({ view, start }: StartReading): readonly MemberFinding[] {
+export function rightFindings({ view, start }: PlainStart): readonly MemberFinding[] {
   const { address } = view;
   const { user, denied, right } = start;
   if (denied.length > 0) {

@@ -8,13 +8,13 @@ import { formerDefaults, refusesPasswordsSince } from '../../../model/change/rel
 import { crosses, type VersionStep } from '../../../model/change/upgrade.js';
 import { settingsOf, upgradesIn } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { isSettingOn } from '../../../servers/examine/read-server.js';
+import { isSettingOn } from '../../../servers/read/read-server.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../observe/host-script.js';
+import { hostScript } from '../../../servers/read/host-script.js';
 import { type HostView, hostView } from '../observe/host-view.js';
-import type { ObservedServer } from '../observe/observe-host.js';
+import type { ObservedServer } from '../../../servers/read/observe-host.js';
 import { settingsOfServer } from '../observe/java-options.js';
 import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 import { repeatsCommandLine } from '../managers/by-hand.js';

@@ -9,6 +9,7 @@ import { hasSecret } from '../../../model/secrets.js';
 import { formatList } from '../../../model/wording.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
+import { overwrittenVariables } from '../../../servers/read/next-options.js';
 import { commandOf, copyRemedy, findServer, processCommands, readyCommand, sameShell } from './commands.js';
 import { exampleCommands } from './example-commands.js';
 import { initScriptLibrary } from './init-script.js';
@@ -131,13 +132,6 @@ function neededEnvironment(environment: readonly string[], javaEnv: string): rea
       .map((text) => withoutRepeats(text, isSetAgain))
       // A secret that nothing reads is left out. One that is read makes `manualStartOf` refuse the server.
       .filter((text) => !hasSecret(text) || isRead(text, javaEnv))
-  );
-}
-
-/** The variables that these lines of shell give a new value, without their former one. */
-export function overwrittenVariables(lines: string): readonly string[] {
-  return [...lines.matchAll(/^[ \t]*(?:export[ \t]+)?(\w+)=(.*)$/gm)].flatMap(([, name = '', value = '']) =>
-    value.includes(name) ? [] : [name],
   );
 }
 

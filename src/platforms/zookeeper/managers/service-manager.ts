@@ -2,7 +2,8 @@
 // registry.ts.
 
 import type * as z from 'zod';
-import type { commandsSchema, ContainerName } from '../cluster-file/host-keys.js';
+import type { ContainerName } from '../../../servers/site.js';
+import type { commandsSchema } from '../cluster-file/host-keys.js';
 import type { ServerProcess } from './server-process.js';
 
 /** The key `commands` of the cluster file. */

@@ -12,9 +12,9 @@ import { pause } from '../../../remote/pause.js';
 import { runHook } from '../../../servers/addresses/address-hook.js';
 import { obstacleOn } from '../../../servers/host/blocked-ports.js';
 import { durationText } from '../../../servers/host/wait-until-ready.js';
+import { portsAt } from '../../../servers/site.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { pathBetween } from '../examine/check-network.js';
-import { portsAt } from '../observe/host-view.js';
 import { resolvedOn, hasAddress, machineName, type MachineReading, readMachine } from './read-machine.js';
 
 /** Beyond the time to live of the record. An operator who needs longer resumes the run. */

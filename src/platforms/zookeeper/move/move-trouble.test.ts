@@ -7,8 +7,8 @@ import { actionContext } from '../../../../test/support/zookeeper/action-context
 import { fakePlatform, put, runningMember } from '../../../../test/support/zookeeper/fake-host.js';
 import type { Move } from '../../../planner/work/move.js';
 import { localTransport } from '../../../remote/local.js';
-import { targetOn } from '../recovery/host-work.js';
-import { viewOf } from '../tasks/backup/backup-task.js';
+import { viewOf } from '../observe/host-view.js';
+import { targetOn } from '../recovery/host-site.js';
 import { carryBackup } from '../tasks/backup/carry-backup.js';
 import { moveName } from './move-name.js';
 import { installMoved } from './move-server.js';

@@ -7,11 +7,11 @@ import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import { hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { addressesIn, type Ensemble } from '../../../model/ensemble.js';
 import type { Move } from '../../../planner/work/move.js';
-import { isSettingOn } from '../../../servers/examine/read-server.js';
+import { isSettingOn } from '../../../servers/read/read-server.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { readMember } from '../examine/read-member.js';
+import { readPlainMember } from '../examine/plain-member.js';
 import { clientReach } from '../observe/host-view.js';
-import { observeHost } from '../observe/observe-host.js';
+import { observeHost } from '../../../servers/read/observe-host.js';
 import { futureNameProblem } from '../security/quorum-certificates.js';
 
 /** Null if nothing is wrong, or the servers use no TLS. The seed must run. Read-only. */
@@ -27,7 +27,7 @@ export async function movedCertificateFault(
     signal: hosts.signal,
     access: reach.access,
   });
-  const seed = observed.kind === 'unknown' ? observed : await readMember(hosts, service, observed, {});
+  const seed = observed.kind === 'unknown' ? observed : await readPlainMember(hosts, service, observed, {});
   if (seed.kind === 'unknown')
     return hostHint(to.host, `has certificates that were not checked: ${seed.reason}`, 'check them by hand');
   const peer = addressesIn(ensemble).find((address) => address !== member) ?? member;

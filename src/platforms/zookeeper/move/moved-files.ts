@@ -10,13 +10,8 @@ import { hostView } from '../observe/host-view.js';
 import { withSettings } from '../server-list/edit-settings.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';
 import { asVoter, withRole } from '../server-list/seed-files.js';
-import {
-  listOf,
-  type MemberFiles,
-  type NewMemberFiles,
-  type ServerFiles,
-  withList,
-} from '../server-list/server-files.js';
+import { listOf, type ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import { type MemberFiles, type NewMemberFiles, withList } from '../server-list/with-list.js';
 
 /** The settings with an address at which the server listens. The member's name does not lead to the seed. */
 const listenKeys = [

@@ -1,35 +1,13 @@
 // The system properties of running servers. They come from the service on each host, and not from `zoo.cfg`.
 // So a new member can lack properties that all other members have.
 
-import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { isSecretSetting } from '../../../model/secrets.js';
 import { formatList } from '../../../model/wording.js';
-import { shellFile } from '../../../remote/shell-file.js';
-import { printed, readServer } from '../../../servers/host/run-script.js';
+import { javaOptions, type JavaOptions } from '../../../servers/read/java-options.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from './host-script.js';
 import type { HostView } from './host-view.js';
 import { usualBufferBytes } from '../../../servers/examine/large-transactions.js';
-
-const readOptionsFile = shellFile(new URL('../shell/read-java-options.sh', import.meta.url));
-
-/** By name, as in `-DNAME=VALUE`. */
-type JavaOptions = ReadonlyMap<string, string>;
-
-const optionsSchema = z.object({ options: printed.text });
-
-/** The options of a running server; null: it does not run, or they are not known. Read-only, at most 10 s. */
-export async function javaOptions(hosts: ClusterHosts, host: HostView): Promise<JavaOptions | null> {
-  const answer = await readServer(hosts, host, hostScript(host, readOptionsFile({})), optionsSchema);
-  if (answer.kind === 'unknown') return null;
-  return new Map(
-    answer.options.split('\n').flatMap((option) => {
-      const [name = '', ...value] = option.split('=');
-      return name === '' ? [] : [[name, value.join('=')]];
-    }),
-  );
-}
 
 /**
  * The settings that a running server will have after a restart with the `further` lines in its `zooCfg`.

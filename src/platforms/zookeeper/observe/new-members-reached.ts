@@ -14,9 +14,10 @@ import {
   obstacleText,
   openPeerPorts,
 } from '../../../servers/host/blocked-ports.js';
+import { portsAt } from '../../../servers/site.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from './host-script.js';
-import { hostView, portsAt } from './host-view.js';
+import { hostScript } from '../../../servers/read/host-script.js';
+import { hostView } from './host-view.js';
 import { pathBetween } from '../examine/check-network.js';
 import { quorumPortObstacle } from '../examine/closed-port.js';
 

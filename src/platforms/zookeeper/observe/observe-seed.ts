@@ -5,7 +5,12 @@ import { shellFile } from '../../../remote/shell-file.js';
 import { compact } from '../../../model/compact.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { connectionsLibrary, hostScript, secondServerLibrary, serverLogLibrary } from './host-script.js';
+import {
+  connectionsLibrary,
+  hostScript,
+  secondServerLibrary,
+  serverLogLibrary,
+} from '../../../servers/read/host-script.js';
 import { type HostView, hostView } from './host-view.js';
 
 const readSeedFile = shellFile(new URL('../shell/read-seed.sh', import.meta.url), [

@@ -1,9 +1,10 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile } from '../../../remote/shell-file.js';
+import { unknownOwnership, type Ownership } from '../../../servers/change/change-files.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from './host-script.js';
+import { hostScript } from '../../../servers/read/host-script.js';
 import { hostView } from './host-view.js';
 
 const readOwnersFile = shellFile(new URL('../shell/read-owners.sh', import.meta.url));
@@ -19,12 +20,6 @@ const ownershipSchema = z.object({
   data: owner,
   log: owner,
 });
-
-/** The owners and modes of a member's files. */
-export type Ownership = Readonly<z.infer<typeof ownershipSchema>>;
-
-/** New files and folders get the owner of the folder that contains them. */
-export const unknownOwnership: Ownership = { configurationFolder: '', configuration: '', data: '', log: '' };
 
 /** The owners on the first of these members that has a `zoo.cfg`. Read-only, at most 10 s. */
 export async function ownershipOn(hosts: ClusterHosts, members: readonly Address[]): Promise<Ownership> {

@@ -7,15 +7,16 @@ import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { formatList } from '../../../model/wording.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { asServerLibrary } from '../../../servers/examine/read-server.js';
+import { asServerLibrary } from '../../../servers/read/read-server.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import type { NamedServer } from '../../../servers/zoo-cfg/named-list.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
-import type { PlainMember } from '../examine/read-member.js';
-import { hostScript } from '../observe/host-script.js';
-import { type Credentials, credentialsFor } from '../security/credentials.js';
-import { listOf, type MemberFiles } from '../server-list/server-files.js';
+import { hostScript } from '../../../servers/read/host-script.js';
+import { type Credentials, credentialsFor } from '../../../servers/access/credentials.js';
+import { listOf } from '../../../servers/zoo-cfg/server-files.js';
+import type { PlainMember } from '../examine/plain-member.js';
 import { type HostView } from '../observe/host-view.js';
+import type { MemberFiles } from '../server-list/with-list.js';
 
 const readFolderFile = shellFile(new URL('./shell/read-folder.sh', import.meta.url), ['seen_path']);
 

@@ -1,30 +1,26 @@
 // Finds what would keep a server down although a recovery gives it good data.
 
 import type { CheckCode } from '../../../engine/contract/check-codes.js';
-import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { isDefect, type MemberFinding } from '../../../engine/contract/member-checks.js';
-import type { Address } from '../../../model/ensemble.js';
+import { findingsIn } from '../../../engine/contract/verdict.js';
 import type { DiskContent } from '../../../servers/disk/disk-content.js';
-import { causesBeyondData, largeTransaction } from '../../../servers/examine/known-messages.js';
-import {
-  largeTransactionFindings,
-  largeTransactionRemedy,
-  transactionLimit,
-} from '../../../servers/examine/large-transactions.js';
-import { isSettingOn } from '../../../servers/examine/read-server.js';
-import { keyFileFindings } from '../../../servers/examine/check-files.js';
-import { ruleFindings } from '../../../servers/examine/rules.js';
+import { keyFileVerdict } from '../../../servers/examine/check-files.js';
+import { largeTransactionFindings } from '../../../servers/examine/large-transactions.js';
+import { ruleVerdicts } from '../../../servers/examine/rules.js';
+import { isSettingOn, hasProcess } from '../../../servers/read/read-server.js';
+import { type LastingCause, loggedCauses, lastingCauses } from '../../../servers/recovery/check-target.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { newHostFindings, plainRules } from '../examine/examine-ensemble.js';
 import { ownerFaults } from '../examine/owner-checks.js';
-import { type PlainMember, readMember, readNewHost } from '../examine/read-member.js';
+import { type PlainMember, readNewHost, readPlainMember } from '../examine/plain-member.js';
 import { addressFindings, rightFindings } from '../examine/start-checks.js';
-import type { AnsweringHost } from './read-hosts.js';
+import type { FoundHost } from './read-hosts.js';
 
 export interface StartingHosts {
-  readonly survivors: readonly AnsweringHost[];
+  readonly survivors: readonly FoundHost[];
   /** The hosts of the new server list, and the data that they get. */
-  readonly targets: readonly AnsweringHost[];
+  readonly targets: readonly FoundHost[];
   readonly content: DiskContent;
   /** `--ignore-logs`. */
   readonly ignoresLogs: boolean;
@@ -50,7 +46,7 @@ export async function startProblems(
   const { survivors, targets, content } = subject;
   const all = [...new Set([...survivors, ...targets])];
   const readings = await Promise.all(
-    all.map(({ service, server }) => readMember(hosts, service, server, {})),
+    all.map(({ service, server }) => readPlainMember(hosts, service, server, {})),
   );
   const members = readings.flatMap((reading): PlainMember[] =>
     reading.kind === 'known' && reading.observed.files !== null ? [reading] : [],
@@ -74,24 +70,9 @@ export async function startProblems(
   return [...ownerFaults(members), ...problems.flat(), ...hints];
 }
 
-/** The errors in the log of a stopped server that would keep it down with these data too, and a hint about their size. */
-export function lastingCauses(
-  { cluster }: ClusterHosts,
-  { content: { longestBytes }, ignoresLogs }: Pick<StartingHosts, 'content' | 'ignoresLogs'>,
-): { readonly causes: typeof causesBeyondData; readonly hints: readonly HostProblem[] } {
-  const isLarge = longestBytes > transactionLimit(new Map(), cluster.zookeeper.version);
-  const ofSource = { ...largeTransaction, remedy: () => largeTransactionRemedy(longestBytes) };
-  const seen = `has a transaction of ${longestBytes} bytes`;
-  const remedy = `a server loads it only with the option -Djute.maxbuffer=${longestBytes} or more`;
-  return {
-    causes: ignoresLogs ? [] : [...causesBeyondData, ...(isLarge ? [ofSource] : [])],
-    hints: isLarge ? [hostHint('The source', seen, remedy)] : [],
-  };
-}
-
 async function targetFindings(
   hosts: ClusterHosts,
-  { view }: AnsweringHost,
+  { view }: FoundHost,
   member: PlainMember | undefined,
   members: readonly PlainMember[],
 ): Promise<readonly MemberFinding[]> {
@@ -99,41 +80,20 @@ async function targetFindings(
     const reading = await readNewHost(hosts, view);
     return reading === null ? [] : newHostFindings(reading, members);
   }
-  if (member.host.account === undefined)
+  if (!hasProcess(member))
     return [
       ...addressFindings(member, isSettingOn(member, 'quorumListenOnAllIPs')),
       ...rightFindings(member),
     ];
-  const ofKeys = await keyFileFindings(hosts, member);
-  return [...ruleFindings([member], plainRules), ...ofKeys];
+  const ofKeys = await keyFileVerdict(hosts, member);
+  const answers = { service: member.service, reading: { ...member, kind: 'known' } } as const;
+  return [...findingsIn(ruleVerdicts<PlainMember>([answers], plainRules)), ...ofKeys.findings];
 }
 
 /** The recovery only stops this server. */
-async function leftOutFindings(
-  hosts: ClusterHosts,
-  { view }: AnsweringHost,
-): Promise<readonly MemberFinding[]> {
+async function leftOutFindings(hosts: ClusterHosts, { view }: FoundHost): Promise<readonly MemberFinding[]> {
   const reading = await readNewHost(hosts, view);
   return reading === null ? [] : rightFindings(reading);
-}
-
-/** A server logs the error that ends it several times, and its service manager adds some lines. */
-const lastErrors = 5;
-
-type LastingCause = (typeof causesBeyondData)[number];
-
-/** Why a stopped server has ended, if that has nothing to do with its data. The operator can have corrected it since. */
-export function loggedCauses(
-  address: Address,
-  log: { readonly name: string; readonly errors: readonly string[] },
-  causes: readonly LastingCause[],
-  remedyOf: (cause: LastingCause) => string,
-): readonly HostProblem[] {
-  const errors = log.errors.slice(-lastErrors);
-  const known = causes.find(({ pattern }) => errors.some((error) => pattern.test(error)));
-  if (known === undefined) return [];
-  const seen = `by the last errors in ${log.name}, ${known.cause}. New data would not change that`;
-  return [hostFault(address, seen, `${remedyOf(known)}. If you have done that, add --ignore-logs`)];
 }
 
 function causesOnHost(member: PlainMember, causes: readonly LastingCause[]): readonly HostProblem[] {

@@ -2,10 +2,11 @@
 
 import { join } from 'node:path';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { unreadFinding } from '../../../engine/contract/verdict.js';
+import { defectFault } from '../../../engine/observe/member-problems.js';
 import { addressesIn } from '../../../model/ensemble.js';
-import { type DiskContent, partBytes } from '../../../servers/disk/disk-content.js';
-import { type DiskFile, sizeOf } from '../../../servers/disk/disk-files.js';
-import { lackingSpace, lackWords, logBlockBytes, spaceRemedy } from '../../../servers/examine/free-space.js';
+import { watchAnswers } from '../../../servers/examine/lost-answers.js';
+import { lacksSnapshot, checkClientPort, checkSpace } from '../../../servers/recovery/check-target.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { networkFaults } from '../examine/check-network.js';
 import {
@@ -20,18 +21,24 @@ import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
 import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 import { type StartingHosts, startProblems } from './check-start.js';
-import type { AnsweringHost } from './read-hosts.js';
+import type { FoundHost } from './read-hosts.js';
 import { recoveredFiles, type RecoveredServers } from './recovered-files.js';
-import { trustsEmptyKey } from '../../../model/change/release-notes.js';
-import { compareVersions, needsSnapshotSince } from '../../../model/change/upgrade.js';
 
 /** The hosts of a recovery, and the data that they get. */
 export interface Targets extends StartingHosts {
   readonly servers: RecoveredServers;
 }
 
-/** Read-only. */
+/** A host that leaves a question unanswered is read again, and is then a fault. Read-only. */
 export async function checkTargets(hosts: ClusterHosts, subject: Targets): Promise<readonly HostProblem[]> {
+  const views = [...subject.survivors, ...subject.targets].map(({ view }) => view);
+  const attempt = () => watchAnswers(hosts, views, (watched) => targetProblems(watched, subject));
+  const first = await attempt();
+  const { result, lost } = first.lost.size === 0 ? first : await attempt();
+  return [...[...lost].map(([host, reason]) => defectFault(unreadFinding(host, reason))), ...result];
+}
+
+async function targetProblems(hosts: ClusterHosts, subject: Targets): Promise<readonly HostProblem[]> {
   const { servers, survivors, targets, content } = subject;
   const added = targets.filter((target) => !survivors.includes(target));
   const all = [...survivors, ...added];
@@ -49,62 +56,10 @@ export async function checkTargets(hosts: ClusterHosts, subject: Targets): Promi
   ];
 }
 
-function checkObservable(host: AnsweringHost): readonly HostProblem[] {
+function checkObservable(host: FoundHost): readonly HostProblem[] {
   const { address, view } = host;
   const { unknown } = view.commands;
   return unknown === undefined ? checkClientPort(host) : [hostFault(address, unknown.reason, unknown.remedy)];
-}
-
-export function checkClientPort({ address, service }: AnsweringHost): readonly HostProblem[] {
-  if (service.speaksTls !== true) return [];
-  const seen = 'its client port speaks only TLS, so the run could not observe the server';
-  return [
-    hostFault(
-      address,
-      seen,
-      'add the key `security` to the cluster file: see docs/how-to/secured-ensembles.md',
-    ),
-  ];
-}
-
-function isOn(device: string, { identity }: DiskFile): boolean {
-  return identity.startsWith(`${device}:`);
-}
-
-/**
- * The host keeps its former files, gets the new ones, and then writes a snapshot and begins a log. The first two go
- * into `dataDir` and `dataLogDir`. The new files then move to `version-2`, which can be on another file system.
- */
-export function checkSpace(
-  { address, place, server, content: own }: AnsweringHost,
-  { needed }: DiskContent,
-): readonly HostProblem[] {
-  const placesOf = (kind: DiskFile['kind']) =>
-    kind === 'log'
-      ? { home: place.logSpace, files: place.logFilesSpace }
-      : { home: place.dataSpace, files: place.dataFilesSpace };
-  const uses = (['snapshot', 'log'] as const).flatMap((kind) => {
-    const { home, files } = placesOf(kind);
-    const newBytes = partBytes(needed.filter(({ file }) => file.kind === kind));
-    const former = own.files.filter((file) => file.kind === kind);
-    // Hard links take no space. But if one file of a folder is on another file system, all its files are copied.
-    const isCopied = own.files.some(
-      (file) => placesOf(file.kind).home.folder === home.folder && !isOn(home.device, file),
-    );
-    const freedBytes = sizeOf(former.filter((file) => isOn(files.device, file)));
-    const movedBytes = files.device === home.device ? 0 : newBytes - freedBytes;
-    return [
-      { ...home, bytes: (isCopied ? sizeOf(former) : 0) + newBytes },
-      { ...files, bytes: movedBytes + (kind === 'log' ? logBlockBytes(server.settings) : newBytes) },
-    ];
-  });
-  return lackingSpace(uses).map((lack) =>
-    hostFault(
-      address,
-      lackWords(lack, 'the recovery needs'),
-      `${spaceRemedy(lack.folder, place.backups)}. Do not delete files in version-2`,
-    ),
-  );
 }
 
 /** Programs, accounts, folders and ports, and the zoo.cfg that each server gets. */
@@ -126,7 +81,7 @@ async function checkResources(hosts: ClusterHosts, subject: Targets): Promise<re
 async function checkTarget(
   hosts: ClusterHosts,
   { servers, survivors, content }: Targets,
-  target: AnsweringHost,
+  target: FoundHost,
   models: readonly HostReading[],
 ): Promise<readonly HostProblem[]> {
   const { address, view, server } = target;
@@ -154,7 +109,7 @@ async function checkTarget(
 }
 
 /** The recovery would read and replace the files in one folder, and the server would start from another. */
-export function otherFolders({ address, view }: AnsweringHost, zooCfg: string): readonly HostProblem[] {
+export function otherFolders({ address, view }: FoundHost, zooCfg: string): readonly HostProblem[] {
   const settings = settingsIn(zooCfg);
   const folders = [
     ['dataDirectory', settings.get('dataDir'), view.dataDirectory],
@@ -167,19 +122,4 @@ export function otherFolders({ address, view }: AnsweringHost, zooCfg: string): 
     const seen = `its zoo.cfg uses the folder ${used}, but the cluster file says ${expected}`;
     return [hostFault(address, seen, `correct paths.${key} in the cluster file`)];
   });
-}
-
-export function lacksSnapshot(
-  { cluster }: ClusterHosts,
-  { address }: AnsweringHost,
-  zooCfg: string,
-  { needed }: DiskContent,
-): readonly HostProblem[] {
-  const { version } = cluster.zookeeper;
-  const startsFromLogs =
-    compareVersions(version, needsSnapshotSince) < 0 || settingsIn(zooCfg).get(trustsEmptyKey) === 'true';
-  if (startsFromLogs || needed.some(({ file }) => file.kind === 'snapshot')) return [];
-  const seen = `the source has no complete snapshot, and ZooKeeper ${version} does not start from logs alone`;
-  const remedy = `name another source. If no snapshot was deleted, you can instead add ${trustsEmptyKey}=true to the zoo.cfg of each survivor`;
-  return [hostFault(address, seen, remedy)];
 }

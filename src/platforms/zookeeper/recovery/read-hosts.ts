@@ -4,62 +4,16 @@
 // lists of some survivors, or only in the journal of that run. A running voter that the recovery overlooked could
 // form a second quorum.
 
-import * as z from 'zod';
-import type { HostUnknown } from '../../../engine/contract/observation.js';
-import type { Platform } from '../../../engine/contract/platform.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
-import type { ServiceObservation } from '../../../model/server-report.js';
-import { shellFile } from '../../../remote/shell-file.js';
-import type { HostDisk } from '../../../servers/disk/host-disk.js';
-import { spaceLibrary, spaceSchema } from '../../../servers/examine/free-space.js';
-import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
+import { type AnsweringHost, type MissingHost, readHostState } from '../../../servers/recovery/host-state.js';
 import type { PlannedHost } from '../../contract/live-cluster.js';
-import type { Cluster } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../observe/host-script.js';
-import { type HostView, hostView } from '../observe/host-view.js';
-import { type ObservedServer, observeHost } from '../observe/observe-host.js';
+import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
+import { type HostView, viewOf } from '../observe/host-view.js';
 import { zookeeperPlatform } from '../platform.js';
-import { type ReadingHosts, readOnHost, type ReadSource } from './read-sources.js';
+import type { ReadingHosts } from '../../../servers/recovery/read-sources.js';
 
-const readPlaceFile = shellFile(new URL('./shell/read-place.sh', import.meta.url));
-
-/** The name of a run, or empty. It reaches scripts and printed commands. */
-const runOrNone = printed.text.pipe(z.string().regex(/^[\w.-]{0,100}$/));
-
-const placeSchema = z.object({
-  /** The recovery that has marked the host, and the one that has half replaced its data. */
-  claimedBy: runOrNone,
-  replacedBy: runOrNone,
-  /** `dataDir` and `dataLogDir`, and the `version-2` in each, which can be a link to another file system. */
-  dataSpace: printed.text.pipe(spaceSchema),
-  logSpace: printed.text.pipe(spaceSchema),
-  dataFilesSpace: printed.text.pipe(spaceSchema),
-  logFilesSpace: printed.text.pipe(spaceSchema),
-  /** The runs of which the host has a backup. */
-  backup: printed.texts,
-  /** The folder of these backups, if there is one. */
-  backups: printed.texts,
-});
-
-/** A host that has answered every question. */
-export interface AnsweringHost {
-  readonly kind: 'answers';
-  readonly address: Address;
-  readonly view: HostView;
-  readonly server: ObservedServer;
-  readonly service: ServiceObservation;
-  readonly content: ReadSource<HostDisk>;
-  readonly place: Readonly<z.infer<typeof placeSchema>>;
-}
-
-/** `silent`: no command reaches the host. `unreadable`: commands reach it, but can't read its server. */
-export interface MissingHost {
-  readonly kind: 'silent' | 'unreadable';
-  readonly address: Address;
-  readonly reason: string;
-}
-
-export type HostState = AnsweringHost | MissingHost;
+/** A host that has answered, with its entry of the cluster file. */
+export type FoundHost = AnsweringHost & { readonly view: HostView };
 
 /** The cluster with these further hosts, as far as the cluster file accepts any. */
 export type AddHosts = (cluster: Cluster, hosts: readonly PlannedHost[]) => Promise<Cluster>;
@@ -68,7 +22,7 @@ export type AddHosts = (cluster: Cluster, hosts: readonly PlannedHost[]) => Prom
 export interface FoundHosts {
   /** It has all these hosts that commands can reach. */
   readonly cluster: Cluster;
-  readonly states: ReadonlyMap<Address, HostState>;
+  readonly states: ReadonlyMap<Address, FoundHost | MissingHost>;
   /** Everything that belongs to this ensemble: in the cluster file, on a survivor's list, or unreadable and in an unfinished run. */
   readonly ours: readonly Address[];
 }
@@ -83,7 +37,7 @@ const maxRounds = 5;
  * must confirm it. If it can't be read, it can still be a voter of this ensemble, and counts as ours.
  */
 export async function findHosts(
-  given: ReadingHosts,
+  given: ReadingHosts & ClusterHosts,
   addHosts: AddHosts,
   named: {
     readonly gone: readonly Address[];
@@ -94,7 +48,7 @@ export async function findHosts(
   },
 ): Promise<FoundHosts> {
   const { gone, added, changed, holders = [] } = named;
-  const states = new Map<Address, HostState>();
+  const states = new Map<Address, FoundHost | MissingHost>();
   let cluster = await addHosts(given.cluster, added);
   let ours = addressesIn(cluster.ensemble);
   for (let round = 0; round < maxRounds; round += 1) {
@@ -113,7 +67,10 @@ export async function findHosts(
     const hosts = { ...given, cluster };
     const platform = zookeeperPlatform(cluster, hosts.transport);
     for (const state of await Promise.all(unread.map((address) => readHostState(hosts, platform, address))))
-      states.set(state.address, state);
+      states.set(
+        state.address,
+        state.kind === 'answers' ? { ...state, view: viewOf(cluster, state.address) } : state,
+      );
     const before = ours.length;
     ours = withListed(ours, [...states.values()], changed);
     if (ours.length === before) break;
@@ -123,7 +80,7 @@ export async function findHosts(
 }
 
 /** Whether the server list of this host names a server of `ours`. */
-export function listsOneOf({ server }: AnsweringHost, ours: readonly Address[]): boolean {
+export function listsOneOf({ server }: FoundHost, ours: readonly Address[]): boolean {
   return addressesIn(server.ensemble ?? []).some((address) => ours.includes(address));
 }
 
@@ -133,7 +90,7 @@ export function listsOneOf({ server }: AnsweringHost, ours: readonly Address[]):
  */
 function withListed(
   ours: readonly Address[],
-  states: readonly HostState[],
+  states: readonly (FoundHost | MissingHost)[],
   changed: readonly Address[],
 ): Address[] {
   const listed = states.flatMap((state) => {
@@ -144,50 +101,4 @@ function withListed(
     return [address, ...addressesIn(server.ensemble ?? [], server.observers ?? [])];
   });
   return [...new Set([...ours, ...listed])];
-}
-
-/** The marks of recoveries, the backups and the free space of a host. Read-only. */
-export function readPlace(
-  hosts: HostReach,
-  view: HostView,
-): Promise<KnownHost<AnsweringHost['place']> | HostUnknown> {
-  return readServer(hosts, view, hostScript(view, spaceLibrary, readPlaceFile({})), placeSchema);
-}
-
-/** The server, the disk and the marks of one host. Read-only. */
-export async function readHostState(
-  hosts: ReadingHosts,
-  platform: Platform,
-  address: Address,
-): Promise<HostState> {
-  const view = hostView(hosts.cluster, address);
-  if (view === undefined)
-    return { kind: 'silent', address, reason: 'the cluster file has no such entry under `hosts`' };
-  const [server, service, content, place] = await Promise.all([
-    observeHost(hosts, address),
-    platform.observeService(address, hosts.signal),
-    readOnHost(hosts, address, null),
-    readPlace(hosts, view),
-  ]);
-  if (server.kind === 'unknown') {
-    const isSilent = server.obstacle === 'no-answer' && service.port !== 'open';
-    return { kind: isSilent ? 'silent' : 'unreadable', address, reason: server.reason };
-  }
-  if (content.kind === 'unknown') return { kind: 'unreadable', address, reason: content.reason };
-  if (place.kind === 'unknown') return { kind: 'unreadable', address, reason: place.reason };
-  return {
-    kind: 'answers',
-    address,
-    view,
-    server,
-    service,
-    content: withoutHalfData(content, place.replacedBy),
-    place,
-  };
-}
-
-function withoutHalfData(content: AnsweringHost['content'], replacedBy: string): AnsweringHost['content'] {
-  if (replacedBy === '') return content;
-  const reason = `the recovery ${replacedBy} has ended while it replaced them`;
-  return { ...content, damage: null, disk: { kind: 'unusable', host: content.disk.host, reason } };
 }

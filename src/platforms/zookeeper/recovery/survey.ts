@@ -14,18 +14,23 @@ import {
   type RecoveryRequest,
   type RecoverySurvey,
   withFurtherGone,
-} from '../../contract/recovery-request.js';
-import type { Cluster } from '../cluster-file/cluster-file.js';
+} from '../../../servers/recovery/recovery-request.js';
+import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { checkGone } from './check-gone.js';
 import { checkTargets, otherFolders } from './check-targets.js';
-import { findSource } from './find-source.js';
-import { type AddHosts, type AnsweringHost, findHosts, type FoundHosts, listsOneOf } from './read-hosts.js';
-import { forgetReadings, type ReadingHosts } from './read-sources.js';
-import { foreignRecovery, leadersAmong, surveyResult, withDisks } from './survey-result.js';
+import { findSource } from '../../../servers/recovery/find-source.js';
+import { type AddHosts, findHosts, type FoundHosts, listsOneOf, type FoundHost } from './read-hosts.js';
+import { forgetReadings, type ReadingHosts } from '../../../servers/recovery/read-sources.js';
+import {
+  foreignRecovery,
+  leadersAmong,
+  surveyResult,
+  withDisks,
+} from '../../../servers/recovery/survey-result.js';
 
 /** Read-only; never throws because of a host. */
 export async function surveyEnsemble(
-  given: ReadingHosts,
+  given: ReadingHosts & ClusterHosts,
   addHosts: AddHosts,
   asked: RecoveryRequest,
   history: LocalHistory,
@@ -110,7 +115,7 @@ export async function surveyEnsemble(
 function withoutDoneReplacements(
   request: RecoveryRequest,
   members: Ensemble,
-  survivors: readonly AnsweringHost[],
+  survivors: readonly FoundHost[],
 ): RecoveryRequest {
   const listed = addressesIn(members, ...survivors.map(({ server }) => server.observers ?? []));
   const open = request.replacements.filter(
@@ -123,11 +128,7 @@ function withoutDoneReplacements(
  * The observers on the lists of the members. An observer can also be on its own list only. If a run has started such
  * a server, it is a seed, and stays out.
  */
-function observersOf(
-  members: Ensemble,
-  survivors: readonly AnsweringHost[],
-  request: RecoveryRequest,
-): Ensemble {
+function observersOf(members: Ensemble, survivors: readonly FoundHost[], request: RecoveryRequest): Ensemble {
   const listed = survivors.flatMap(({ address, server: { observers = [], stamp } }) =>
     observers.filter((observer) => observer.address !== address || stamp === null),
   );
@@ -213,7 +214,7 @@ function missingHosts(
 }
 
 /** This comes before the choice of a source, because a disk that was read in the wrong folder looks empty or old. */
-function wrongFolders(survivors: readonly AnsweringHost[]): RecoveryRefusal | null {
+function wrongFolders(survivors: readonly FoundHost[]): RecoveryRefusal | null {
   // A zoo.cfg without a server list, such as that of a package, is replaced.
   const listed = survivors.filter(({ server }) => (server.ensemble ?? []).length > 0);
   const faults = listed.flatMap((host) => otherFolders(host, host.server.files?.zooCfg.text ?? ''));
@@ -225,7 +226,7 @@ function wrongFolders(survivors: readonly AnsweringHost[]): RecoveryRefusal | nu
 }
 
 /** A new host with a server or with data is usually a typing error. */
-function usedHosts(members: Ensemble, added: readonly AnsweringHost[]): RecoveryRefusal | null {
+function usedHosts(members: Ensemble, added: readonly FoundHost[]): RecoveryRefusal | null {
   const uses = added.flatMap(({ address, server, service, view }) => {
     const use = otherUse(members, server, service);
     if (use !== null) return [{ address, ...use }];

@@ -21,8 +21,8 @@ import {
   rollingWorkOf,
 } from '../../../planner/work/stage-work.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { type PlainMember, readMember } from '../examine/read-member.js';
-import type { ObservedServer } from '../observe/observe-host.js';
+import type { ObservedServer } from '../../../servers/read/observe-host.js';
+import { type PlainMember, readPlainMember } from '../examine/plain-member.js';
 import { certificateProblems } from './quorum-certificates.js';
 import { loginProblems } from './quorum-logins.js';
 import { reconfigurationProblems } from '../reconfiguration/check-members.js';
@@ -49,7 +49,7 @@ export async function settingProblems(
   const answers = await Promise.all(
     observed
       .filter(({ address }) => addresses.includes(address))
-      .map(async (host) => readMember(hosts, await observeService(host.address), host, {})),
+      .map(async (host) => readPlainMember(hosts, await observeService(host.address), host, {})),
   );
   const members = answers.flatMap((one) =>
     one.kind === 'known' && one.host.account !== undefined ? [one] : [],

@@ -8,7 +8,7 @@ import { isLoopback } from '../../../model/address.js';
 import { formatList } from '../../../model/wording.js';
 import { askJava, type FileResult, pathIn, storeFields } from '../../../servers/java/ask-java.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
-import type { PlainMember } from '../examine/read-member.js';
+import type { PlainMember } from '../examine/plain-member.js';
 import { isInFipsMode } from './quorum-logins.js';
 
 const [keyStore, trustStore] = ['ssl.quorum.keyStore', 'ssl.quorum.trustStore'];

@@ -6,7 +6,7 @@ import { compareVersions } from '../../../model/change/upgrade.js';
 import { formatList } from '../../../model/wording.js';
 import { askJava, pathIn } from '../../../servers/java/ask-java.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
-import type { PlainMember } from '../examine/read-member.js';
+import type { PlainMember } from '../examine/plain-member.js';
 
 const jaasOption = 'java.security.auth.login.config';
 

@@ -3,15 +3,9 @@
 import { type Address, type Ensemble, sameEnsemble } from '../../../model/ensemble.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { bracketed, syntaxOf } from '../../../clients/zookeeper/server-value.js';
+import { dialAddress, hostWith, portsAt } from '../../../servers/site.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
-import {
-  dialAddress,
-  haveSamePlaces,
-  type HostView,
-  hostView,
-  hostWith,
-  portsAt,
-} from '../observe/host-view.js';
+import { haveSamePlaces, type HostView, hostView } from '../observe/host-view.js';
 import { latin1, withFurther, withValue } from './edit-settings.js';
 import { isWildcard, type NamedServer } from '../../../servers/zoo-cfg/named-list.js';
 import { ownValue } from './own-value.js';
@@ -24,14 +18,8 @@ import {
 } from '../../../servers/zoo-cfg/properties.js';
 import { asVoter } from './seed-files.js';
 import { isListLine } from '../../../servers/zoo-cfg/server-list.js';
-import {
-  listOf,
-  type MemberFiles,
-  type NewMemberFiles,
-  type ServerFiles,
-  withList,
-  writesItsList,
-} from './server-files.js';
+import { listOf, type ServerFiles, writesItsList } from '../../../servers/zoo-cfg/server-files.js';
+import { type MemberFiles, type NewMemberFiles, withList } from './with-list.js';
 
 /**
  * The files of a new member on `host`. They are a copy of the files of the first member in `present` that

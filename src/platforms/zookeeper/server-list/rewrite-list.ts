@@ -2,6 +2,7 @@
 
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { bracketed } from '../../../clients/zookeeper/server-value.js';
+import type { Ports } from '../../../cluster-file/server-keys.js';
 import {
   type Address,
   describeEnsemble,
@@ -9,32 +10,23 @@ import {
   type Member,
   sameEnsemble,
 } from '../../../model/ensemble.js';
+import { dialAddress, hostListed, hostWith, portsAt } from '../../../servers/site.js';
+import type { ListFile } from '../../../servers/zoo-cfg/server-files.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
-import type { Ports } from '../cluster-file/host-keys.js';
-import { dialAddress, hostListed, hostView, hostWith, portsAt } from '../observe/host-view.js';
+import { hostView } from '../observe/host-view.js';
 import { isWildcard, namedList, type NamedServer, observersOf } from '../../../servers/zoo-cfg/named-list.js';
 import { lineEndOf, type PropertyLine, propertyLines } from '../../../servers/zoo-cfg/properties.js';
 import {
   idIn,
   type ListedGroups,
-  type ListFormat,
   readServerList,
   type UnsupportedList,
 } from '../../../servers/zoo-cfg/server-list.js';
 import { otherQuorumsReason } from '../../../servers/zoo-cfg/proof-assumptions.js';
-import { namesFor } from './server-names.js';
+import { namesFor } from '../../../servers/zoo-cfg/server-names.js';
 
 /** The file with another list. */
 export type RewrittenFile = { readonly kind: 'rewritten'; readonly text: string } | UnsupportedList;
-
-/** A file with a server list, and the server that has it. */
-export interface ListFile {
-  readonly text: string;
-  readonly format: ListFormat;
-  readonly owner: Address;
-  /** The `myid` of the owner; null: unknown. */
-  readonly ownerId: number | null;
-}
 
 export interface NewList {
   readonly cluster: Cluster;

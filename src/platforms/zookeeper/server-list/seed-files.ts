@@ -4,7 +4,8 @@ import { type Address, ensembleOf, type Ensemble } from '../../../model/ensemble
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { propertyKey, lineEndOf, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { valueWithRole } from './rewrite-list.js';
-import { listOf, type NewMemberFiles, type ServerFiles, withList } from './server-files.js';
+import { listOf, type ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import { type NewMemberFiles, withList } from './with-list.js';
 
 /** An observer that no other server knows, and the members that it copies the data from. */
 interface Seed {

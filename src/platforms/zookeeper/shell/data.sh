@@ -1,8 +1,8 @@
 # Functions that wipe the disk of a member, or move snapshots and transaction logs onto it.
 
-. ./host.sh
-. ./second-server.sh
-. ./files.sh
+. ../../../servers/read/shell/host.sh
+. ../../../servers/read/shell/second-server.sh
+. ../../../servers/change/shell/files.sh
 . ./service.sh
 . ../../../servers/keep/shell/set-aside.sh
 

@@ -1,6 +1,6 @@
 # Prints which files of the server, besides its data, a reboot would take away. Read-only.
 
-. ./host.sh
+. ../../../servers/read/shell/host.sh
 . ../../../servers/reboot/shell/find-erased.sh
 
 : "${dynamic?}"   # The path of dynamicConfigFile on the host. Empty if the server list is in zoo.cfg.

@@ -1,10 +1,10 @@
 # Functions that start, stop, enable and disable the server with the commands of the cluster file.
 
-. ./host.sh
-. ./server-log.sh
-. ./connections.sh
-. ./lock.sh
-. ./files.sh
+. ../../../servers/read/shell/host.sh
+. ../../../servers/read/shell/server-log.sh
+. ../../../servers/read/shell/connections.sh
+. ../../../servers/change/shell/lock.sh
+. ../../../servers/change/shell/files.sh
 
 : "${start_command?}"
 : "${stop_command?}"

@@ -12,8 +12,8 @@ import type { Plan } from '../../../planner/plan.js';
 import { notRebuiltYet } from '../../../planner/stage-state.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
-import { observeHost } from '../observe/observe-host.js';
-import { listOf } from '../server-list/server-files.js';
+import { observeHost } from '../../../servers/read/observe-host.js';
+import { listOf } from '../../../servers/zoo-cfg/server-files.js';
 
 /**
  * At the end of a run that changes the server list, compares the list in the files of all members. A

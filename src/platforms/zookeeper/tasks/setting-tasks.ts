@@ -11,7 +11,7 @@ import { restartFactsOf, rollingWorkOf } from '../../../planner/work/stage-work.
 import type { Transport } from '../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { clientReach } from '../observe/host-view.js';
-import { observeHost } from '../observe/observe-host.js';
+import { observeHost } from '../../../servers/read/observe-host.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { reconfigKey } from '../../../model/change/setting.js';
 import { shownSetting } from '../../../model/secrets.js';

@@ -8,8 +8,8 @@ import { aloneOrNone, memberOn, membersIn, preferRunning, serversOf } from '../d
 import type { ServerProcess } from '../managers/server-process.js';
 import { openQuestions } from '../discover/starter-text.js';
 import { hostView } from '../observe/host-view.js';
-import { withList } from '../server-list/server-files.js';
 import { type GrowthReading, judgeGrowth } from '../examine/growth-faults.js';
+import { withList } from '../server-list/with-list.js';
 
 const kafka = 'dataDir=/tmp/zookeeper\nclientPort=2181\nmaxClientCnxns=0\nadmin.enableServer=false\n';
 const three = clusterOf(['zk1', 'zk2', 'zk3']);

@@ -1,7 +1,7 @@
 # Lets Java check the files of a server. The caller sets `pid`, which is empty for a stopped server. For the standard
 # input, see run-java.sh.
 
-. ./as-server.sh
+. ../../read/shell/as-server.sh
 : "${run_java?}" # The text of run-java.sh.
 
 # shellcheck disable=SC2154 # The caller sets it.

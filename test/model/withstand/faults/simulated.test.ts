@@ -130,3 +130,38 @@ test('seeded faults break no rule, and each run ends with a whole ensemble', slo
   for (const seed of new Set([...seeds(24, 600), ...failedSeeds])) tries.push(await attempt(seed));
   judge(context, 'Faults: simulation', tries);
 });
+
+/** A member gets a defect that its server does not notice, and some or all of its readings time out. */
+async function attemptWithDefect(seed: number): Promise<Tried> {
+  const random = randomFrom(seed, 'hidden');
+  const trial = await trials.of(planOf(seed, random), { settings: { gateLimitMs: 30_000 } });
+  const { servers, actions } = trial.cluster;
+  const victim = servers.server(oneOf(random, trial.plan.from).address);
+  const [after, lostReadings] = [wholeBetween(random, 0, 3), oneOf(random, [0, 3, Infinity])];
+  trial.onSleep = async () => {
+    if (actions.length < after || !servers.isSeenServing(victim.address)) return;
+    Object.assign(victim, { hasHiddenDefect: true, lostReadings });
+    trial.onSleep = async () => undefined;
+  };
+  const faults: string[] = [];
+  const boot = servers.boot.bind(servers);
+  servers.boot = (address) => {
+    if (address === victim.address && victim.hasHiddenDefect && victim.process === null)
+      faults.push(`${address} was stopped, although it can't start again`);
+    boot(address);
+  };
+  let end = await trial.start();
+  Object.assign(victim, { hasHiddenDefect: false, lostReadings: 0 });
+  if (end.kind === 'stopped') end = await trial.resume();
+  faults.push(...trial.breaches, ...(end.kind === 'finished' ? [] : [JSON.stringify(end)]));
+  return triedBy(
+    trial,
+    faults.length === 0 ? null : `seed ${seed}: ${[...faults, ...done(trial)].join('; ')}`,
+  );
+}
+
+test('no run restarts a member with a hidden defect, whichever readings are lost', slow, async (context) => {
+  const tries: Tried[] = [];
+  for (const seed of seeds(24, 600)) tries.push(await attemptWithDefect(seed));
+  judge(context, 'Faults: simulation', tries);
+});

@@ -1,6 +1,7 @@
 // `status` after every record and every change of a host in simulated runs, with and without their journal.
 
 import { describe, expect, test } from 'vitest';
+import { isWorking } from '../../../../src/output/status/verdict.js';
 import { Crash } from '../../../support/run-model/model-platform.js';
 import { ensemble, exampleNames, exampleTrial, host } from '../../../support/run-model/model-plans.js';
 import { type Trial, trialsFolder } from '../../../support/run-model/model-run.js';
@@ -10,7 +11,7 @@ import { type ClusterSnapshot, takeSnapshot } from '../../../../src/engine/obser
 import { simulatedService } from '../../../../src/lab/simulation/platform.js';
 import { addressesIn } from '../../../../src/model/ensemble.js';
 import type { ClusterStatus } from '../../../../src/output/status/status-schema.js';
-import { isHealthy, statusOf } from '../../../../src/operations/cluster/read-status.js';
+import { statusOf } from '../../../../src/operations/cluster/read-status.js';
 import { surveyCluster } from '../../../../src/operations/cluster/survey-cluster.js';
 
 const trials = trialsFolder();
@@ -92,7 +93,7 @@ async function faultsAt(moments: readonly Moment[]): Promise<readonly string[]> 
       const wrong = [
         status.leader !== (isServing ? leader : null) && 'leader',
         known.some((address) => !shown.includes(address)) && 'serving members',
-        isExplained && isHealthy(status) !== isServing && 'health',
+        isExplained && isWorking(status) !== isServing && 'health',
         isAtEnd &&
           isExplained &&
           listed.sort().join() !== [...addressesIn(state.plan.to)].sort().join() &&

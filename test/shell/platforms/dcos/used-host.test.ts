@@ -5,7 +5,6 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'n
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import * as z from 'zod';
-import { nothingFound } from '../../../../src/engine/contract/examination.js';
 import type { NewHostFinding } from '../../../../src/engine/contract/used-host.js';
 import { describeEnsemble, sortedEnsemble } from '../../../../src/model/ensemble.js';
 import { commonFields, operate } from '../../../../src/operations/operate.js';
@@ -18,6 +17,7 @@ import type { LiveCluster } from '../../../../src/platforms/contract/live-cluste
 import type { Transport } from '../../../../src/remote/transport.js';
 import { type FakeHost, fakeHost } from '../../../support/dcos/fake-host.js';
 import { testCluster } from '../../../support/dcos/task-context.js';
+import { examined } from '../../../support/examination.js';
 
 const newHost = '10.0.0.4';
 const ours = sortedEnsemble(testCluster.masters);
@@ -218,7 +218,7 @@ async function planFor(address: string) {
     platformFor: () => ({
       ...real.platformFor([]),
       examine: async (request, stop) => ({
-        ...nothingFound,
+        ...examined(request),
         used: (await real.platformFor([]).examine({ ...request, members: [] }, stop)).used,
       }),
       observeService: async (member) => ({

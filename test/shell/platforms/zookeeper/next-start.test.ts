@@ -5,10 +5,10 @@ import { appendFileSync, chmodSync, cpSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { ServiceObservation } from '../../../../src/model/server-report.js';
-import { fileMismatches } from '../../../../src/platforms/zookeeper/examine/file-checks.js';
-import { readMember } from '../../../../src/platforms/zookeeper/examine/read-member.js';
+import { readPlainMember } from '../../../../src/platforms/zookeeper/examine/plain-member.js';
+import { fileMismatches } from '../../../../src/servers/examine/file-checks.js';
 import { startFindings } from '../../../../src/platforms/zookeeper/examine/start-checks.js';
-import { observeHost } from '../../../../src/platforms/zookeeper/observe/observe-host.js';
+import { observeHost } from '../../../../src/servers/read/observe-host.js';
 import { localTransport } from '../../../../src/remote/local.js';
 import { quote } from '../../../../src/remote/quote.js';
 import { accessFindings } from '../../../../src/servers/examine/data-folders.js';
@@ -36,7 +36,7 @@ function member(changes: Parameters<typeof fakePlatform>[0] = {}, options: Spawn
       signal: new AbortController().signal,
     };
     const host = await observeHost(hosts, address);
-    const found = host.kind === 'unknown' ? host : await readMember(hosts, service, host, {});
+    const found = host.kind === 'unknown' ? host : await readPlainMember(hosts, service, host, {});
     return found.kind === 'unknown' ? expect.fail(found.reason) : found;
   };
   return { path, read };

@@ -1,8 +1,8 @@
 # Gives the claims of a held pod the new snapshots and logs and the new epoch, in a second pod. The next pod gets its zoo.cfg
 # from the chart. Safe to repeat after a kill at any point.
 
-. ../../../zookeeper/shell/host.sh
-. ../../../zookeeper/recovery/shell/new-data.sh
+. ../../../../servers/read/shell/host.sh
+. ../../../../servers/recovery/shell/new-data.sh
 
 : "${server_id?}" # For myid. Some images write that file only into an empty folder.
 : "${new_stamp?}" # RUN/STAGE.

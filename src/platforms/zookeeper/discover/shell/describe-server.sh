@@ -15,7 +15,7 @@
 . ../../managers/shell/server-processes.sh
 . ../../managers/shell/find-container.sh
 . ../../managers/shell/find-boot.sh
-. ../../managers/shell/owner-signs.sh
+. ../../../../servers/read/shell/owner-signs.sh
 . ./say-file.sh
 . ./start-time.sh
 : "${only?}"           # Describes only the server with this zoo.cfg. Empty: any server.

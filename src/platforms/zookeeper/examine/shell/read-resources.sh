@@ -1,9 +1,9 @@
 # Reads what a run needs on a host: folders, space, programs, rights, the server's account and Java.
 # Read-only. `answerSchema` in read-resources.ts explains each key.
 
-. ../../shell/host.sh
+. ../../../../servers/read/shell/host.sh
 . ../../managers/shell/find-boot.sh
-. ../../../../servers/examine/shell/as-server.sh
+. ../../../../servers/read/shell/as-server.sh
 . ../../../../servers/examine/shell/space.sh
 : "${account?}"       # The account that runs the other members' servers. Empty if it is not known.
 : "${programs?}"      # The programs of the service commands, as words of a shell.

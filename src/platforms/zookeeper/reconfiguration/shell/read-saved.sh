@@ -1,6 +1,6 @@
 # Prints what write-key.sh has saved. Read-only.
 
-. ../../shell/host.sh
+. ../../../../servers/read/shell/host.sh
 
 : "${save_as?}" # The file in `data` that has the former zoo.cfg.
 

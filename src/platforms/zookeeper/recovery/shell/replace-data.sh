@@ -2,9 +2,9 @@
 # so it can't start before all servers are ready. Safe to repeat after a kill at any point.
 # Standard input: see `read_new_files`.
 
-. ../../shell/host.sh
-. ./claim.sh
-. ./new-data.sh
+. ../../../../servers/read/shell/host.sh
+. ../../../../servers/recovery/shell/claim.sh
+. ../../../../servers/recovery/shell/new-data.sh
 
 replace_configuration() {
   for file in "$configuration" ${dynamic:+"$dynamic"}; do

@@ -1,6 +1,6 @@
 # Enables and starts a server that has the data of the recovery. It reports nothing before `enable` has succeeded.
 
-. ./claim.sh
+. ../../../../servers/recovery/shell/claim.sh
 . ../../shell/service.sh
 
 : "${enables?}" # no: the command `enable` has failed, and the server starts without it.

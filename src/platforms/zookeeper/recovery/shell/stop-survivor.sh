@@ -1,6 +1,6 @@
 # Stops a server. The mark in its myid keeps it down until all servers have the same data, also after a reboot.
 
-. ./claim.sh
+. ../../../../servers/recovery/shell/claim.sh
 . ../../shell/service.sh
 . ../../shell/data.sh
 

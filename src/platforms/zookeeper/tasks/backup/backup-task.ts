@@ -2,7 +2,6 @@ import * as z from 'zod';
 import type { RunTasks, Task } from '../../../../engine/contract/task.js';
 import type { Backup } from '../../../../engine/contract/task-data.js';
 import type { Address } from '../../../../model/ensemble.js';
-import { invariant } from '../../../../model/invariant.js';
 import { countWords, formatList } from '../../../../model/wording.js';
 import { backupMs } from '../../../../planner/durations.js';
 import type { Plan } from '../../../../planner/plan.js';
@@ -13,13 +12,13 @@ import { type DiskReading, readDisk } from '../../../../servers/disk/read-disk.j
 import { spaceLibrary, spaceSchema } from '../../../../servers/examine/free-space.js';
 import { printed, readHost } from '../../../../servers/host/run-script.js';
 import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
-import { hostScript } from '../../observe/host-script.js';
-import { type HostView, hostView } from '../../observe/host-view.js';
+import { hostScript } from '../../../../servers/read/host-script.js';
+import { type HostView, viewOf, clientReach } from '../../observe/host-view.js';
 import { dataFile, filesToKeep, largerSnapshot, megabytes, roomFor } from './backup-files.js';
 import { backupsFolder, backupsLibrary } from '../../../../servers/disk/backups.js';
 import { addServedBackups, backupLine } from '../../../../servers/history/served-backups.js';
 import { type DiskSite, servingLeader } from '../../../../servers/history/served-history.js';
-import { diskOwnerOf, diskSiteOf } from '../../observe/disk-site.js';
+import { diskOwnerOf, diskSiteOf } from '../../../../servers/read/disk-site.js';
 import { zookeeperPlatform } from '../../platform.js';
 import { judgeEarlierBackups } from './earlier-backups.js';
 import { movesIn } from '../../../../planner/work/stage-work.js';
@@ -66,7 +65,7 @@ export function backupTasks(
       const platform = zookeeperPlatform(cluster, transport);
       // The files of a server tell how it can be asked.
       await Promise.all(members.map((address) => platform.observeHost(address, signal)));
-      const hosts = diskSiteOf({ cluster, transport, signal }, (address) =>
+      const hosts = diskSiteOf({ cluster, transport, signal }, clientReach(cluster), (address) =>
         platform.observeService(address, signal),
       );
       const say = (text: string): void => context.progress({ kind: 'note', text });
@@ -156,13 +155,6 @@ function judge(attempts: readonly Attempt[]): Awaited<ReturnType<Task['check']>>
       next: ['correct the cause, or run without a backup: `succession apply --no-backup`'],
     },
   };
-}
-
-/** Throws `InvariantError` if the cluster file has no such host. */
-export function viewOf(cluster: Cluster, address: Address): HostView {
-  const host = hostView(cluster, address);
-  invariant(host !== undefined, `${address} is a host of cluster ${cluster.name}`);
-  return host;
 }
 
 const listSchema = z.object({

@@ -9,10 +9,10 @@ import { backupSubfolder } from '../../../../servers/disk/backups.js';
 import { hostDisk } from '../../../../servers/disk/host-disk.js';
 import { runScript } from '../../actions/run-script.js';
 import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
-import { diskOwnerOf } from '../../observe/disk-site.js';
+import { diskOwnerOf } from '../../../../servers/read/disk-site.js';
 import type { HostView } from '../../observe/host-view.js';
 import { ownershipOn } from '../../observe/ownership.js';
-import { type Sent, streamFile } from '../../recovery/stream-file.js';
+import { type Sent, streamFile } from '../../../../servers/recovery/stream-file.js';
 
 const receiveBackupFile = shellFile(new URL('./shell/receive-backup.sh', import.meta.url), [
   'run',

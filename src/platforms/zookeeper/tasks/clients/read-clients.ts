@@ -7,9 +7,10 @@ import type { Address } from '../../../../model/ensemble.js';
 import { shellFile } from '../../../../remote/shell-file.js';
 import { printed, readServer } from '../../../../servers/host/run-script.js';
 import { parseSocketAddress } from '../../../../servers/host/socket-address.js';
+import { dialAddress } from '../../../../servers/site.js';
 import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
-import { hostScript } from '../../observe/host-script.js';
-import { dialAddress, hostView } from '../../observe/host-view.js';
+import { hostScript } from '../../../../servers/read/host-script.js';
+import { hostView } from '../../observe/host-view.js';
 
 const listClients = shellFile(new URL('./shell/list-clients.sh', import.meta.url), ['client_port']);
 

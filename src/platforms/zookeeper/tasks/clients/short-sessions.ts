@@ -8,7 +8,7 @@ import type { ShortSessions } from '../../../../engine/contract/client-sessions.
 import type { Address } from '../../../../model/ensemble.js';
 import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
 import { clientReach } from '../../observe/host-view.js';
-import { observeHost } from '../../observe/observe-host.js';
+import { observeHost } from '../../../../servers/read/observe-host.js';
 
 const maxGroups = 200;
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { examined } from '../../../../../test/support/examination.js';
 import { observerService } from '../../../../../test/support/run-model/model-observers.js';
 import { ensemble, host } from '../../../../../test/support/run-model/model-plans.js';
 import { Crash } from '../../../../../test/support/run-model/model-platform.js';
 import { type Ending, type Trial, trialsFolder } from '../../../../../test/support/run-model/model-run.js';
 import { edits, planFrom, zookeeperRequest } from '../../../../../test/support/run-model/plan-request.js';
-import { nothingFound } from '../../../../engine/contract/examination.js';
 import type { Edits } from '../../../../model/change/edits.js';
 import { type Address, describeEnsemble, type Member } from '../../../../model/ensemble.js';
 import type { Platform } from '../../../../engine/contract/platform.js';
@@ -28,7 +28,7 @@ function modelHosts(servers: Map<Address, Server>, actions: string[]): Platform 
   const at = (address: Address): Server =>
     servers.get(address) ?? { running: false, enabled: false, id: null, observers: [], stamp: null };
   return {
-    examine: async () => nothingFound,
+    examine: async (asked) => examined(asked),
     furtherConditions: async () => [],
     seeds: null,
     dependent: null,

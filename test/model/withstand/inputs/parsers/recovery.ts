@@ -2,6 +2,7 @@
 
 import { Readable } from 'node:stream';
 import { mastersIn } from '../../../../../src/operations/history/earlier-agents.js';
+import { viewOf } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
 import { scanLog } from '../../../../../src/servers/disk/formats/log-format.js';
 import { scanSnapshot } from '../../../../../src/servers/disk/formats/snapshot-format.js';
 import { znodeChanges } from '../../../../../src/servers/disk/formats/znode-versions.js';
@@ -9,9 +10,8 @@ import { hostDisk } from '../../../../../src/servers/disk/host-disk.js';
 import { scanIn } from '../../../../../src/servers/java/scan-data.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { tryGoneFrom } from '../../../../../src/platforms/zookeeper/recovery/check-gone.js';
-import { sentIn } from '../../../../../src/platforms/zookeeper/recovery/copy-data.js';
-import { readPlace } from '../../../../../src/platforms/zookeeper/recovery/read-hosts.js';
-import { viewOf } from '../../../../../src/platforms/zookeeper/tasks/backup/backup-task.js';
+import { sentIn } from '../../../../../src/servers/recovery/copy-data.js';
+import { readPlace } from '../../../../../src/servers/recovery/host-state.js';
 import { completeSnapshot, logRecord } from '../../../../support/zookeeper/data-files.js';
 import { type Parser, printing } from '../parser.js';
 import { sourceOf } from '../../../../../src/operations/recovery/recovery-fields.js';

@@ -1,13 +1,17 @@
 // What the scripts on ZooKeeper hosts print, and the files of the servers.
 
+import { findingsIn } from '../../../../../src/engine/contract/verdict.js';
 import { examineMasters, masterDisk } from '../../../../../src/platforms/dcos/examine/examine-masters.js';
 import { plainRules } from '../../../../../src/platforms/zookeeper/examine/examine-ensemble.js';
+import { readPlainMember } from '../../../../../src/platforms/zookeeper/examine/plain-member.js';
 import {
   dataFile,
   filesToKeep,
   lackOfSpace,
 } from '../../../../../src/platforms/zookeeper/tasks/backup/backup-files.js';
-import { ruleFindings } from '../../../../../src/servers/examine/rules.js';
+import { keyFileVerdict } from '../../../../../src/servers/examine/check-files.js';
+import { peerCheck } from '../../../../../src/servers/examine/peer-ports.js';
+import { ruleVerdicts } from '../../../../../src/servers/examine/rules.js';
 import { parseSocketAddress } from '../../../../../src/servers/host/socket-address.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { withContainerNames } from '../../../../../src/platforms/zookeeper/discover/container-name.js';
@@ -15,8 +19,9 @@ import { memberOn, serversOf } from '../../../../../src/platforms/zookeeper/disc
 import { readServers } from '../../../../../src/platforms/zookeeper/discover/read-servers.js';
 import { commandsFor, detectService } from '../../../../../src/platforms/zookeeper/managers/registry.js';
 import { clientReach, hostView } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
-import { javaOptions, lackingOptions } from '../../../../../src/platforms/zookeeper/observe/java-options.js';
-import { observeHost } from '../../../../../src/platforms/zookeeper/observe/observe-host.js';
+import { lackingOptions } from '../../../../../src/platforms/zookeeper/observe/java-options.js';
+import { javaOptions } from '../../../../../src/servers/read/java-options.js';
+import { observeHost } from '../../../../../src/servers/read/observe-host.js';
 import { ownershipOn } from '../../../../../src/platforms/zookeeper/observe/ownership.js';
 import { hostFaults, readResources } from '../../../../../src/platforms/zookeeper/examine/read-resources.js';
 import { withSettings } from '../../../../../src/platforms/zookeeper/server-list/edit-settings.js';
@@ -28,11 +33,8 @@ import { javaFaults } from '../../../../../src/platforms/zookeeper/examine/upgra
 import { quote } from '../../../../../src/remote/quote.js';
 import { linesOf, type Parser, reporting } from '../parser.js';
 import { whyNotServing } from '../../../../../src/servers/examine/causes.js';
-import { keyFileFindings } from '../../../../../src/servers/examine/check-files.js';
 import { withOwnUnits } from '../../../../../src/platforms/zookeeper/discover/own-units.js';
-import { readMember } from '../../../../../src/platforms/zookeeper/examine/read-member.js';
 import { testCluster } from '../../../../support/dcos/task-context.js';
-import { peerFindings } from '../../../../../src/servers/examine/peer-ports.js';
 import { isUnheard } from '../../../../../src/platforms/zookeeper/observe/hears-nobody.js';
 import { staleSeconds } from '../../../../../src/platforms/zookeeper/tasks/name-cache-task.js';
 import type { GateMoment } from '../../../../../src/engine/contract/platform.js';
@@ -188,7 +190,8 @@ async function readVoter() {
   const hosts = hostsWith(memberText);
   const observed = await observeHost(hosts, 'a');
   const follower = { ...notServing('a'), mode: 'follower' } as const;
-  const member = observed.kind === 'unknown' ? observed : await readMember(hosts, follower, observed, {});
+  const member =
+    observed.kind === 'unknown' ? observed : await readPlainMember(hosts, follower, observed, {});
   if (member.kind === 'unknown') throw new Error(member.reason);
   return member;
 }
@@ -314,12 +317,12 @@ export const zookeeperParsers: readonly Parser[] = [
       );
       const observed = await observeHost(hosts, 'a');
       if (observed.kind === 'unknown') return false;
-      const member = await readMember(hosts, notServing('a'), observed, {});
+      const member = await readPlainMember(hosts, notServing('a'), observed, {});
       if (member.kind === 'unknown') return false;
       return [
         whyNotServing(member),
-        ...ruleFindings([member], plainRules),
-        ...(await keyFileFindings(hosts, member)),
+        ...findingsIn(ruleVerdicts([{ service: member.service, reading: member }], plainRules)),
+        ...(await keyFileVerdict(hosts, member)).findings,
       ];
     },
   },
@@ -336,7 +339,11 @@ export const zookeeperParsers: readonly Parser[] = [
         host: address,
       }));
       const voters = peers.map(({ address }) => ({ ...member, address }));
-      return { findings: await peerFindings({ ...reporting(text), peersOf: () => peers }, voters) };
+      return {
+        findings: await Promise.all(
+          voters.map(peerCheck({ ...reporting(text), peersOf: () => peers }, voters)),
+        ),
+      };
     },
   },
   {

@@ -9,15 +9,15 @@ import { findDistribution } from '../../../../../src/lab/processes/zookeeper-dis
 import { localTransport } from '../../../../../src/remote/local.js';
 import { quote } from '../../../../../src/remote/quote.js';
 import { type ShellPart, shellScript } from '../../../../../src/remote/shell-file.js';
-import { dataFindings } from '../../../../../src/servers/examine/check-data.js';
-import type { CheckedMember } from '../../../../../src/servers/examine/read-server.js';
+import { dataVerdict } from '../../../../../src/servers/examine/check-data.js';
+import type { CheckedMember } from '../../../../../src/servers/read/read-server.js';
 import { serverLibrary } from '../../../../../src/servers/host/shell-report.js';
 import { dataFolderWith, logOf, writes } from '../../../../support/zookeeper/history-files.js';
 import { converse } from '../../../../support/zookeeper/history/known-history.js';
 
 const files = { ...logOf(writes(1, 1, 3)), ...logOf(writes(1, 4, 6)) };
 
-async function findingsIn(data: string, version: string) {
+async function findingsOn(data: string, version: string) {
   const script = (...parts: readonly ShellPart[]) =>
     shellScript(serverLibrary, `data=${quote(data)}; log=$data; pid=`, ...parts);
   const member = {
@@ -29,7 +29,7 @@ async function findingsIn(data: string, version: string) {
     shell: { dial: 'zk1', script },
   } as unknown as CheckedMember;
   const hosts = { transport: localTransport(), signal: new AbortController().signal };
-  return dataFindings(hosts, member, { depth: 'every-disk' }, version);
+  return (await dataVerdict(hosts, member, { depth: 'every-disk' }, version)).findings;
 }
 
 test.each([
@@ -52,7 +52,7 @@ test.each([
       'snapshot.100000002': snapshot,
       [name]: 'no header of a log at all',
     });
-    if ((await findingsIn(data, version)).some(isDefect)) defects.push(name);
+    if ((await findingsOn(data, version)).some(isDefect)) defects.push(name);
     if (JSON.stringify(await load(data)) !== '{}') failing.push(name);
   }
   expect({ failing, defects }).toEqual({ failing: expected, defects: expected });

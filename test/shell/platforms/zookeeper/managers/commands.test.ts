@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSy
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { fillTemplate } from '../../../../../src/servers/site.js';
 import { addAttributes, attributesOf, hasAttributeTools } from '../../../../support/file-attributes.js';
 import { serverProcess } from '../../../../support/zookeeper/server-process.js';
 import { localTransport } from '../../../../../src/remote/local.js';
-import { fillTemplate } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
 import { commandsSchema } from '../../../../../src/platforms/zookeeper/cluster-file/host-keys.js';
 import { readServers } from '../../../../../src/platforms/zookeeper/discover/read-servers.js';
 import { commandsFor, detectService } from '../../../../../src/platforms/zookeeper/managers/registry.js';

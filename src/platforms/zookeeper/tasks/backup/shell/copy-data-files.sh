@@ -4,7 +4,7 @@
 # Standard input has one file name on each line, snapshots first. In this order, the copied logs contain all
 # transactions that a copied snapshot contains.
 
-. ../../../shell/host.sh
+. ../../../../../servers/read/shell/host.sh
 . ../../../../../servers/disk/shell/backups.sh
 
 : "${obsolete?}" # A list of the earlier backups whose space this one needs.

@@ -2,7 +2,7 @@
 # Prints `file=DISK BYTES NAME` and the free space. DISK is the number of the file system. For each earlier
 # backup of a run, it prints `earlier=DISK BYTES RUN` with the space that its deletion would free.
 
-. ../../../shell/host.sh
+. ../../../../../servers/read/shell/host.sh
 . ../../../../../servers/disk/shell/backups.sh
 . ../../../../../servers/examine/shell/space.sh
 

@@ -1,6 +1,6 @@
 # Writes the standard input as one file of a backup, on the new machine of a member. Safe to repeat.
 
-. ../../../shell/files.sh
+. ../../../../../servers/change/shell/files.sh
 . ../../../../../servers/disk/shell/backups.sh
 
 : "${run?}"  # The name of the run.

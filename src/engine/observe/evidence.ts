@@ -1,0 +1,68 @@
+// What a plan and each kind of step must know about a member. Less knowledge never gives more permission.
+
+import type { Address } from '../../model/ensemble.js';
+import type { ExamRequest } from '../contract/examination.js';
+import type { MemberFinding } from '../contract/member-checks.js';
+import type { Platform } from '../contract/platform.js';
+import {
+  verdictIn,
+  whyUnread,
+  unreadFinding,
+  checksOfDepth,
+  type Verdicts,
+  type CheckName,
+} from '../contract/verdict.js';
+
+/** How a step relies on a member: it stops the member and must start it again, or it needs its vote. */
+export type Reliance = Readonly<Record<'restarts' | 'votes', readonly Address[]>>;
+
+const neededFor: Readonly<Record<keyof Reliance, readonly CheckName[]>> = {
+  restarts: checksOfDepth('hosts'),
+  votes: ['start', 'access', 'space', 'election-port', 'peers', 'service'],
+};
+
+/** The members that a step relies on, and about which it knows too little. They have served at its gate. Pure. */
+export function unreadForStep(relied: Reliance, verdicts: Verdicts): readonly MemberFinding[] {
+  return (['restarts', 'votes'] as const).flatMap((reliance) =>
+    relied[reliance].flatMap((member) => {
+      const reason = whyUnread(verdicts, neededFor[reliance], member) ?? whyNotAsServing(verdicts, member);
+      return reason === null ? [] : [unreadFinding(member, reason)];
+    }),
+  );
+}
+
+/** Some checks need a server that serves. */
+function whyNotAsServing(verdicts: Verdicts, member: Address): string | null {
+  const verdict = verdictIn(verdicts, 'service', member);
+  if (verdict.kind === 'passed') return null;
+  return verdict.kind === 'unread' ? verdict.reason : 'it did not serve during the checks';
+}
+
+/**
+ * A defect of any member can refuse a plan, so a plan needs all checks of its depth from each host. Only a host that does not
+ * answer now either is left out: the snapshot before each step reports it, together with the option `--gone`. Read-only.
+ */
+export async function unreadForPlan(
+  platform: Pick<Platform, 'observeHost' | 'observeService'>,
+  { depth, members, added = [] }: ExamRequest,
+  verdicts: Verdicts,
+  signal: AbortSignal,
+): Promise<readonly MemberFinding[]> {
+  const ofMember = checksOfDepth(depth).filter((check) => check !== 'service');
+  const reasonOf = async (host: Address): Promise<string | null> => {
+    const isMember = members.includes(host);
+    const ofFiles = whyUnread(verdicts, isMember ? ofMember : ['platform'], host);
+    if (ofFiles !== null)
+      return (await platform.observeHost(host, signal)).kind === 'observed' || signal.aborted
+        ? ofFiles
+        : null;
+    const ofService = isMember ? whyNotAsServing(verdicts, host) : null;
+    return ofService !== null && (await platform.observeService(host, signal)).mode !== null
+      ? ofService
+      : null;
+  };
+  const reasons = await Promise.all(
+    [...members, ...added].map(async (host) => ({ host, reason: await reasonOf(host) })),
+  );
+  return reasons.flatMap(({ host, reason }) => (reason === null ? [] : [unreadFinding(host, reason)]));
+}

@@ -1,0 +1,82 @@
+// Stand-in for the examination of hosts. The real rules judge these readings. A simulated server has no transaction logs,
+// key stores or firewall, so the checks that would ask a host for them do not apply.
+
+import type { Examination, ExamRequest } from '../../engine/contract/examination.js';
+import { weakensMember } from '../../engine/contract/member-checks.js';
+import type { HostUnknown } from '../../engine/contract/observation.js';
+import { findingsIn, notApplicable } from '../../engine/contract/verdict.js';
+import type { ServiceObservation } from '../../model/server-report.js';
+import { withPlatformCheck } from '../../servers/examine/lost-answers.js';
+import { ruleVerdicts, eachMember } from '../../servers/examine/rules.js';
+import { hostRemedy } from '../../servers/host/host-remedy.js';
+import type { KnownHost } from '../../servers/host/run-script.js';
+import { serverSchema, type CheckedMember } from '../../servers/read/read-server.js';
+import type { SimulatedServer } from './server.js';
+import { SimulatedServers } from './servers.js';
+
+export function simulatedExamination(
+  servers: SimulatedServers,
+  request: ExamRequest,
+  services: readonly ServiceObservation[],
+): Examination {
+  const answers = services
+    .filter(({ mode }) => request.depth !== 'causes' || mode === null)
+    .map((service) => ({ service, reading: readingOf(servers.server(service.address), service) }));
+  const ofRules = ruleVerdicts(answers, [], request);
+  const none = eachMember(answers, () => notApplicable);
+  const verdicts = {
+    history: none,
+    'same-data': none,
+    'key-files': none,
+    peers: none,
+    data: none,
+    ...ofRules,
+  };
+  // It has no log either, which could show a cause.
+  const checks = {
+    isDeep: false,
+    dataCompared: 'nothing',
+    findings: findingsIn(ofRules).filter(weakensMember),
+  } as const;
+  return { ...withPlatformCheck({ checks, verdicts }, request, new Map()), problems: [], used: [] };
+}
+
+const soundHost = serverSchema.parse({
+  user: ['root'],
+  logs: ['0'],
+  snapshots: ['1'],
+  snapshotBytes: ['0'],
+  allSnapshotBytes: ['0'],
+});
+
+function readingOf(
+  server: SimulatedServer,
+  service: ServiceObservation,
+): KnownHost<CheckedMember> | HostUnknown {
+  const { address, process, hasHiddenDefect } = server;
+  if (server.lostReadings > 0) {
+    server.lostReadings -= 1;
+    return {
+      kind: 'unknown',
+      address,
+      obstacle: 'no-answer',
+      cause: 'timeout',
+      reason: 'the reading has timed out',
+    };
+  }
+  return {
+    kind: 'known',
+    address,
+    service,
+    host: {
+      ...soundHost,
+      ...(process && { account: 'zookeeper', access: { kind: 'good', path: '' } }),
+      ...(hasHiddenDefect && { currentEpoch: '' }),
+    },
+    settings: new Map(),
+    paths: { data: '/data', log: '/data', configuration: '/conf/zoo.cfg' },
+    ports: { clientPort: 2181, electionPort: 3888 },
+    shell: { script: () => '', dial: address },
+    remedy: hostRemedy,
+  };
+}

@@ -1,0 +1,77 @@
+// The status for Prometheus and for Nagios. Pure.
+
+import { oneLine } from '../../model/visible.js';
+import { conflictWords } from './health-wording.js';
+import { type StatusVerdict, type ClusterStatus, verdictNames } from './status-schema.js';
+import { judgeStatus, verdictLine } from './verdict.js';
+
+type Labels = Readonly<Record<string, string>>;
+
+/** The text format of Prometheus. `nowMs`: since 1970. */
+export function prometheusText(status: ClusterStatus, nowMs: number): string {
+  const { cluster, failureTolerance, writes, checks } = status;
+  const { verdict } = judgeStatus(status);
+  const gauge = (name: string, help: string, samples: readonly (readonly [Labels, number])[]): string => {
+    // A series may occur only once.
+    const sums = new Map<string, number>();
+    for (const [labels, value] of samples) {
+      const series = `zookeeper_${name}{${labelText({ cluster, ...labels })}}`;
+      sums.set(series, (sums.get(series) ?? 0) + value);
+    }
+    const lines = [...sums].map(([series, value]) => `${series} ${value}\n`);
+    return `# HELP zookeeper_${name} ${help}\n# TYPE zookeeper_${name} gauge\n${lines.join('')}`;
+  };
+  return [
+    gauge(
+      'verdict',
+      '1 for the verdict of succession status, 0 for the others.',
+      verdictNames.map((name) => [{ verdict: name }, Number(name === verdict)]),
+    ),
+    gauge('failure_tolerance', 'How many further servers can fail, at least. -1: no quorum, or unknown.', [
+      [{}, failureTolerance],
+    ]),
+    gauge('accepts_writes', '1 if clients are known to be able to write.', [[{}, Number(writes === 'yes')]]),
+    gauge(
+      'findings',
+      'The number of findings of the checks.',
+      (checks?.findings ?? []).map(({ code, effect, host }) => [{ code, effect, host: host ?? '' }, 1]),
+    ),
+    gauge('status_timestamp_seconds', 'When the ensemble was checked.', [[{}, Math.floor(nowMs / 1000)]]),
+  ].join('');
+}
+
+function labelText(labels: Labels): string {
+  return Object.entries(labels)
+    .map(([name, value]) => `${name}="${value.replaceAll(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`)
+    .join(',');
+}
+
+const pluginStates = {
+  healthy: ['OK', 0],
+  'at-risk': ['WARNING', 1],
+  failing: ['CRITICAL', 2],
+  unknown: ['UNKNOWN', 3],
+} as const;
+
+/** What a plugin of Nagios prints, and its exit status. */
+interface PluginResult {
+  readonly text: string;
+  readonly exitStatus: number;
+}
+
+export function nagiosResult(status: ClusterStatus): PluginResult {
+  const { cluster, failureTolerance, conflicts, checks } = status;
+  const judged = judgeStatus(status);
+  const details = (checks?.findings ?? []).map(
+    ({ code, host, seen }) => `${code}: ${host ?? cluster}: ${seen}`,
+  );
+  const lines = [`${cluster}: ${verdictLine(judged).text}`, ...conflicts.map(conflictWords), ...details];
+  return pluginResult(judged.verdict, lines, ` | failure_tolerance=${failureTolerance}`);
+}
+
+/** Nagios takes all that follows a `|` for figures. */
+export function pluginResult(verdict: StatusVerdict, lines: readonly string[], figures = ''): PluginResult {
+  const [state, exitStatus] = pluginStates[verdict];
+  const [first = '', ...others] = lines.map((line) => oneLine(line).replaceAll('|', '/'));
+  return { text: [`ZOOKEEPER ${state} - ${first}${figures}`, ...others, ''].join('\n'), exitStatus };
+}

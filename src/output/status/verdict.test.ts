@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest';
+import { sampleStatus } from '../../../test/support/sample-status.js';
+import type { CheckCode } from '../../engine/contract/check-codes.js';
+import { unchecked, memberFinding } from '../../engine/contract/member-checks.js';
+import { documentText } from '../text/document-text.js';
+import { plainPalette } from '../text/palette.js';
+import { nagiosResult } from './monitors.js';
+import { statusDocument } from './status.js';
+import { judgeStatus } from './verdict.js';
+
+const on = (code: CheckCode, host = 'zk1') => memberFinding(code, host, 'a | b\nc', '');
+const silent = { running: null, noAnswer: 'its host key has changed' };
+const mesosDown = { members: [{ address: 'zk1', states: { mesos: null } }], registrations: [], refusals: [] };
+
+test.each([
+  ['nothing', 'healthy', 0, sampleStatus()],
+  ['advice', 'healthy', 0, sampleStatus([on('members-differ')])],
+  ['a lasting limit', 'healthy', 0, sampleStatus([unchecked('peer-unreachable', 'zk1', '', '')])],
+  ['a disk that fills', 'at-risk', 1, sampleStatus([on('disk-low')])],
+  ['a defect', 'at-risk', 1, sampleStatus([on('files-differ')])],
+  [
+    'a defect beside an unread member',
+    'at-risk',
+    1,
+    sampleStatus([on('files-differ'), on('not-read', 'zk2')]),
+  ],
+  ['a stopped member', 'at-risk', 1, sampleStatus([], { mode: null, running: false })],
+  ['a dead host', 'at-risk', 1, sampleStatus([on('not-read')], { ...silent, mode: null })],
+  ['no member to spare', 'at-risk', 1, sampleStatus([], {}, { failureTolerance: 0 })],
+  ['a silent Mesos master', 'at-risk', 1, sampleStatus([], {}, { services: mesosDown })],
+  ['other data', 'failing', 2, sampleStatus([on('data-differ'), on('not-read', 'zk2')])],
+  ['no quorum', 'failing', 2, sampleStatus([], {}, { writes: 'no' })],
+  ['an unread member', 'unknown', 3, sampleStatus([on('not-read')])],
+  ['no login', 'unknown', 3, sampleStatus([], silent)],
+  ['a closed client port', 'unknown', 3, sampleStatus([], { mode: null, noAnswer: 'timed out' })],
+  ['too few answers', 'unknown', 3, sampleStatus([], {}, { writes: 'unknown' })],
+])('%s: %s', (_, verdict, exitStatus, status) => {
+  expect([judgeStatus(status).verdict, nagiosResult(status).exitStatus]).toEqual([verdict, exitStatus]);
+});
+
+test('an unread member is named first, and does not count', () => {
+  const status = sampleStatus([on('not-read')]);
+  expect(status.failureTolerance).toBe(0);
+  expect(documentText(statusDocument(status), plainPalette).split('\n').slice(1, 3)).toEqual([
+    'Unknown: zk1 was not read.',
+    'Perhaps tolerates no failure: it is unknown whether zk1 could start again.',
+  ]);
+});
+
+test('the text of a host stays text for Nagios', () => {
+  expect(nagiosResult(sampleStatus([on('disk-low')])).text).toMatch(
+    /^ZOOKEEPER WARNING - [^|\n]+\| failure_tolerance=1\n[^|\n]+\n$/,
+  );
+});

@@ -1,0 +1,116 @@
+// The one verdict of `status`, for people, programs and monitors. Pure.
+
+import type { CheckCode } from '../../engine/contract/check-codes.js';
+import { weakensMember, type MemberFinding } from '../../engine/contract/member-checks.js';
+import { formatList } from '../../model/wording.js';
+import { unreadMembers } from './check-findings.js';
+import type { HealthWords } from './health-wording.js';
+import type { StatusVerdict, ClusterStatus, MemberStatus } from './status-schema.js';
+
+/** `reasons`: a clause each, the worst first. */
+export interface JudgedStatus {
+  readonly verdict: StatusVerdict;
+  readonly reasons: readonly string[];
+}
+
+/** What is known to be wrong counts before what is not known. Only an ensemble that was read completely is healthy. */
+export function judgeStatus(status: ClusterStatus): JudgedStatus {
+  const failures = failuresOf(status);
+  if (failures.length > 0) return { verdict: 'failing', reasons: failures };
+  const doubts = doubtsOf(status);
+  if (status.writes === 'unknown')
+    return { verdict: 'unknown', reasons: ['too few members answer', ...doubts] };
+  const risks = risksOf(status);
+  if (risks.length > 0) return { verdict: 'at-risk', reasons: [...risks, ...doubts] };
+  if (doubts.length > 0) return { verdict: 'unknown', reasons: doubts };
+  if (status.failureTolerance < 1) return { verdict: 'at-risk', reasons: ['the quorum can spare no member'] };
+  const hasLimits = status.checks?.findings.some(({ effect }) => effect === 'unchecked') === true;
+  return {
+    verdict: 'healthy',
+    reasons: hasLimits ? ["nothing was found, but some checks can't be made"] : [],
+  };
+}
+
+/** Whether clients can write, and the members agree, also in their data. That decides the exit status. */
+export function isWorking(status: ClusterStatus): boolean {
+  return status.writes === 'yes' && failuresOf(status).length === 0;
+}
+
+function failuresOf(status: ClusterStatus): readonly string[] {
+  return [
+    ...(status.writes === 'no' ? ['there is no quorum'] : []),
+    ...new Set(status.conflicts.map(({ kind }) => `conflict (${kind})`)),
+    ...codesWith(status, ({ effect }) => effect === 'other-data'),
+  ];
+}
+
+/** This advice turns into a defect without anybody's doing. */
+const runningOut: readonly CheckCode[] = ['disk-low', 'certificate-ends'];
+
+function risksOf(status: ClusterStatus): readonly string[] {
+  const { services, lostLock } = status;
+  const absent = absentMembers(status).filter((member) => !mayServe(member) || member.idle === true);
+  const isAsked = (name: string): boolean =>
+    services?.refusals.every(({ service }) => service.toLowerCase() !== name) === true;
+  const silent = (services?.members ?? [])
+    .filter(({ address }) => absent.every((member) => member.address !== address))
+    .flatMap(({ address, states }) =>
+      Object.entries(states).flatMap(([name, state]) =>
+        state === null && isAsked(name) ? [`${name} on ${address} does not answer`] : [],
+      ),
+    );
+  return [
+    ...absent.map(({ address, running }) => `${address} does not ${running === null ? 'answer' : 'serve'}`),
+    ...codesWith(status, (finding) => weakensMember(finding) || runningOut.includes(finding.code)),
+    ...silent,
+    ...(lostLock === undefined ? [] : [`the lock of run ${lostLock} is gone`]),
+  ];
+}
+
+function doubtsOf(status: ClusterStatus): readonly string[] {
+  if (status.checks === undefined) return ['the members were not checked'];
+  const unread = unreadMembers(status.checks);
+  return [
+    ...absentMembers(status)
+      .filter((member) => mayServe(member) && member.idle !== true)
+      .map(({ address }) => `the client port of ${address} gives no answer`),
+    ...status.members.flatMap(({ address, mode, noAnswer }) =>
+      mode !== null && (noAnswer !== null || unread.includes(address)) ? [`${address} was not read`] : [],
+    ),
+  ];
+}
+
+function absentMembers({ members, change }: ClusterStatus): readonly MemberStatus[] {
+  return members.filter(
+    ({ id, mode, address }) => id !== null && mode === null && change?.joining.includes(address) !== true,
+  );
+}
+
+/** Its process runs, and only this machine can be failing to reach it. */
+export function mayServe({ running, mode, noAnswer }: MemberStatus): boolean {
+  return running === true && mode === null && noAnswer !== null;
+}
+
+/** Such as `disk-full on zk1 and zk2`. */
+function codesWith(
+  { checks }: ClusterStatus,
+  counts: (finding: MemberFinding) => boolean,
+): readonly string[] {
+  const findings = checks?.findings.filter(counts) ?? [];
+  return [...new Set(findings.map(({ code }) => code))].map((code) => {
+    const hosts = new Set(findings.flatMap((one) => (one.code === code ? (one.host ?? []) : [])));
+    return hosts.size === 0 ? code : `${code} on ${formatList([...hosts])}`;
+  });
+}
+
+const labels = {
+  healthy: ['good', 'Healthy'],
+  'at-risk': ['warn', 'At risk'],
+  failing: ['bad', 'Failing'],
+  unknown: ['warn', 'Unknown'],
+} as const;
+
+export function verdictLine({ verdict, reasons }: JudgedStatus): HealthWords {
+  const [tone, label] = labels[verdict];
+  return { tone, text: reasons.length === 0 ? `${label}.` : `${label}: ${reasons.join('; ')}.` };
+}

@@ -1,0 +1,73 @@
+// Reads a host of a plain ensemble for the checks, together with its service.
+
+import type { ExamRequest } from '../../../engine/contract/examination.js';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import { hostRemedy } from '../../../servers/host/host-remedy.js';
+import { readServer, printed, type KnownHost } from '../../../servers/host/run-script.js';
+import { hostScript } from '../../../servers/read/host-script.js';
+import type { ObservedServer } from '../../../servers/read/observe-host.js';
+import {
+  type ConfiguredMember,
+  readMember,
+  type StartReading,
+  startSchema,
+  type ServerStarter,
+  nextStartScript,
+} from '../../../servers/read/read-member.js';
+import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { repeatsCommandLine } from '../managers/by-hand.js';
+import { requiredCommands } from '../managers/service-manager.js';
+import { type HostView, viewOf } from '../observe/host-view.js';
+
+export type PlainMember = ConfiguredMember<HostView>;
+
+export type PlainStart = StartReading<HostView>;
+
+/** Read-only. */
+export function readPlainMember(
+  hosts: ClusterHosts,
+  service: ServiceObservation,
+  observed: ObservedServer,
+  request: Pick<ExamRequest, 'settings'>,
+): Promise<KnownHost<PlainMember> | HostUnknown> {
+  const view = viewOf(hosts.cluster, service.address);
+  return readMember(
+    hosts,
+    { view, starter: starterOf(view), service, observed, remedy: hostRemedy },
+    request,
+  );
+}
+
+/** Reads a host that will get a server. Null if it does not answer. Read-only. */
+export async function readNewHost(hosts: ClusterHosts, view: HostView): Promise<PlainStart | null> {
+  const script = hostScript(view, 'pid=; say user "$(id -un)"', nextStartScript(starterOf(view), view.dial));
+  const start = await readServer(hosts, view, script, startSchema.extend({ user: printed.text }));
+  return start.kind === 'unknown' ? null : { view, start, ownName: view.dial };
+}
+
+export function starterOf(view: HostView): ServerStarter {
+  const { commands, unit } = view;
+  const withoutSudo = unit === null ? (commands.isByHand === true ? 'signal' : 'nothing') : 'systemctl';
+  return {
+    unit,
+    sudoCommands: [...new Set(requiredCommands(commands).flatMap(afterSudo))],
+    stopsBy: /\bsudo\b|--user\b/.test(commands.stop) ? 'nothing' : withoutSudo,
+    command: commands.start,
+    isRepeated: repeatsCommandLine(commands),
+    phrase: starterPhrase(view),
+  };
+}
+
+function starterPhrase({ container, commands, unit }: HostView): string | null {
+  if (commands.isByHand === true) return 'was started by hand';
+  if (container !== null) return 'runs in a container';
+  if (commands.unknown !== undefined && unit === null) return null;
+  return unit === null ? 'has a service manager other than systemd' : 'is started by systemd';
+}
+
+/** The command after `sudo`. Empty when only a shell can find it, as in a text of several lines. */
+function afterSudo(command: string): readonly string[] {
+  const found = /^\s*sudo[ \t]([\w./@%+,:= \t-]+)\s*$/.exec(command)?.[1];
+  return found === undefined ? [] : [found.trim()];
+}

@@ -1,0 +1,38 @@
+// Keeps a former leader stopped until the other members have elected a new one, and the clients have found it.
+//
+// A server binds its client port before it loads its data (`QuorumPeerMain.runFromConfig`). A client that connects meanwhile
+// gets no answer, and waits for its session timeout divided by the number of servers. Right after the stop of a leader, all
+// clients look for a server. So a leader that starts again at once holds up a part of them, and their sessions can expire.
+
+import type { ClientReach } from '../../clients/zookeeper/access.js';
+import { observeService } from '../../clients/zookeeper/observe-service.js';
+import type { Address } from '../../model/ensemble.js';
+import { pause } from '../../remote/pause.js';
+
+const pollMs = 100;
+
+/**
+ * Resolves when the former leader can start, or when `signal` aborts. Call it before the stop. Never rejects. The caller has the
+ * time limit: for a host, that is `await_successor` in service.sh.
+ */
+export async function awaitSuccessor(
+  { dial, clientPort, access }: ClientReach,
+  successors: readonly Address[],
+  signal: AbortSignal,
+): Promise<void> {
+  let servedAtMs = performance.now();
+  let startAtMs = Infinity;
+  while (!signal.aborted && performance.now() < startAtMs) {
+    const reports = await Promise.all(
+      successors.map((address) => observeService(dial(address), clientPort(address), { signal, access })),
+    );
+    // Nothing would show the end of the election, or one of the others has failed, so that they can need this server.
+    if (reports.some(({ isStatusUnknown, port }) => isStatusUnknown === true || port !== 'open')) return;
+    const nowMs = performance.now();
+    // kazoo doubles its wait after each attempt. So after an election of 6 s, its next attempt can be 6 s away.
+    if (reports.some(({ mode }) => mode === 'leader'))
+      startAtMs = Math.min(startAtMs, nowMs + (nowMs - servedAtMs));
+    else if (reports.every(({ mode }) => mode !== null)) servedAtMs = nowMs;
+    await pause(pollMs, signal);
+  }
+}

@@ -1,0 +1,56 @@
+// The remedies for a server on a host, with or without DC/OS. Pure.
+
+import type { Remedy } from '../../engine/contract/member-checks.js';
+import { formatList } from '../../model/wording.js';
+import { quote } from '../../remote/quote.js';
+import type { Cure } from '../examine/cure.js';
+import { spaceRemedy } from '../examine/free-space.js';
+import { largeTransactionRemedy } from '../examine/large-transactions.js';
+import { type CheckedMember, restartRemedy } from '../read/read-server.js';
+import { openPeerPorts } from './blocked-ports.js';
+
+export function hostRemedy(cure: Cure, member: CheckedMember): Remedy {
+  const { address, host, paths, settings } = member;
+  switch (cure.kind) {
+    case 'give-data': {
+      const folders = quote(...new Set([paths.data, paths.log]));
+      return `run chown -R ${cure.account} ${folders} && chmod -R u+rwX ${folders}, and check that the disk is not mounted read-only`;
+    }
+    case 'free-space':
+      return `${spaceRemedy(cure.folder, host.backups)}. Remove old snapshots and logs only with zkCleanup.sh`;
+    case 'open-ports':
+      return `${openPeerPorts(cure.ports)}, and check that the names lead to the right hosts`;
+    case 'restore-store':
+      return `restore ${cure.path}, or correct its owner, mode or password`;
+    case 'raise-buffer':
+      return largeTransactionRemedy(cure.bytes);
+    case 'upgrade':
+      return `upgrade to ${cure.version}`;
+    case 'set-up-like':
+      return `set it up like ${formatList(cure.members)}`;
+    case 'known-error':
+      return cure.message.remedy(member);
+    case 'restore-file':
+    case 'change-setting':
+    case 'correct-address':
+      return cure.edit;
+    case 'correct-name':
+      return 'correct the name in DNS or /etc/hosts';
+    case 'start-peers':
+      return 'start those servers, but only if they still have their data. If they run, compare these ports with their own server lines';
+    case 'reach-peers':
+      return 'check that these addresses are right, that the hosts run, and that the network lets this member reach them';
+    case 'raise-connections':
+      return `if that names no cause, count its connections: a server closes those above maxClientCnxns=${settings.get('maxClientCnxns') ?? '60'} from one address, and above maxCnxns in all. Close some, or raise the limit in ${paths.configuration}`;
+    case 'move-data':
+      return 'move dataDir and dataLogDir to a permanent folder, such as /var/lib/zookeeper';
+    case 'odd-voters':
+      return 'add or remove one member';
+    case 'continue-process':
+      return `on ${address}, send the signal CONT to the server's process with kill`;
+    case 'read-log':
+      return `read the whole log of the server on ${address}`;
+    case 'start-server':
+      return restartRemedy(address, 'unless somebody has stopped it on purpose, start it');
+  }
+}

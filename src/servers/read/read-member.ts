@@ -1,0 +1,182 @@
+// Reads a host or a pod for the checks of the members: its server, its files, and what its next start depends on.
+
+import { join } from 'node:path';
+import * as z from 'zod';
+import type { ExamRequest } from '../../engine/contract/examination.js';
+import type { HostUnknown } from '../../engine/contract/observation.js';
+import { shellFile, type ShellPart } from '../../remote/shell-file.js';
+import type { SiteHosts, ServerView } from '../site.js';
+import { ownerSignsLibrary } from './owners.js';
+import {
+  type CheckedMember,
+  effectiveSettings,
+  serverSchema,
+  serverScript,
+  troubleScript,
+} from './read-server.js';
+import type { PeerLine } from '../examine/peer-ports.js';
+import { type KnownHost, printed, readServer } from '../host/run-script.js';
+import { hostScript, serverLogLibrary } from './host-script.js';
+import type { ObservedServer } from './observe-host.js';
+import { listOf } from '../zoo-cfg/server-files.js';
+import { nameCacheSchema, nameCacheScript } from './name-cache.js';
+import { type NextOptions, nextOptionsOf, optionFilesSchema } from './next-options.js';
+
+const readStartFile = shellFile(new URL('./shell/read-start.sh', import.meta.url), [
+  'unit',
+  'own_name',
+  'sudo_commands',
+  'stops_by',
+]);
+
+const environmentFile = shellFile(new URL('./shell/environment-file.sh', import.meta.url));
+const readOptionsFile = shellFile(new URL('./shell/read-options.sh', import.meta.url));
+
+export const startSchema = z.object({
+  /** Service commands that `sudo` does not allow without a password. */
+  denied: printed.texts,
+  /** What our account may not do without `sudo`. Absent: it has the right. */
+  right: printed.text.pipe(z.enum(['no-systemctl', 'no-signal', 'unknown'])).optional(),
+  /** The IPv4 address of the server's own name. Empty: the name has no address. Absent: not known. */
+  ownAddress: printed.text.optional(),
+  /** The IPv4 addresses in the network of the server. */
+  localAddress: printed.texts,
+  /** As owner-signs.sh prints them. */
+  ownerSign: printed.texts,
+  /** Whether the `dataDir` of its `zoo.cfg` has a `myid`. */
+  hasIdFile: printed.flag.optional(),
+  /** `LoadState` of its unit. Empty without a unit. */
+  unitState: printed.text.default(''),
+  /** Programs, jars and environment files of the running server that no longer exist, each with a file that still names it. */
+  gone: printed.texts.transform((lines) =>
+    lines.map((line) => ({
+      path: line.slice(0, line.lastIndexOf('|')),
+      namedIn: line.slice(line.lastIndexOf('|') + 1),
+    })),
+  ),
+});
+
+const memberSchema = serverSchema.extend({
+  ...startSchema.shape,
+  ...optionFilesSchema.shape,
+  ...nameCacheSchema.shape,
+});
+
+/** What starts and stops a server. */
+export interface ServerStarter {
+  /** Null: not systemd. */
+  readonly unit: string | null;
+  /** The commands that need `sudo`, and what a stop needs without it. */
+  readonly sudoCommands: readonly string[];
+  readonly stopsBy: 'signal' | 'systemctl' | 'nothing';
+  /** The shell command of a start, and whether it repeats the command line of the running Java. */
+  readonly command: string;
+  readonly isRepeated: boolean;
+  /** Such as `is started by systemd`. Null: it can't be compared with other members. */
+  readonly phrase: string | null;
+}
+
+/** A host, and what its next start depends on. */
+export interface StartReading<View> {
+  readonly view: View;
+  readonly start: Readonly<z.infer<typeof startSchema>> & { readonly user: string };
+  /** The host in its own server line. Empty without such a line. */
+  readonly ownName: string;
+}
+
+/** A member whose `zoo.cfg` was read too. */
+export interface ConfiguredMember<View = ServerView> extends CheckedMember, StartReading<View> {
+  readonly starter: ServerStarter;
+  readonly observed: ObservedServer;
+  /** Why its server list can't be read, with the place. Null: it can be read, or there is no `zoo.cfg`. */
+  readonly listFault: string | null;
+  /** The lines of its server list. One with several addresses is left out: a server needs only one of them. */
+  readonly peers: readonly PeerLine[];
+  readonly next: NextOptions;
+  readonly cache: Readonly<z.infer<typeof nameCacheSchema>>;
+}
+
+/** A server that has been down for days has its errors in an old log. */
+const readLog = 'recent_log 10080';
+
+/** `settings`: the lines that a plan will add to its `zoo.cfg`. Read-only. */
+export async function readMember<View extends ServerView>(
+  hosts: SiteHosts,
+  known: Pick<ConfiguredMember<View>, 'view' | 'starter' | 'service' | 'observed' | 'remedy'>,
+  { settings = {} }: Pick<ExamRequest, 'settings'>,
+): Promise<KnownHost<ConfiguredMember<View>> | HostUnknown> {
+  const { view, starter, service, observed } = known;
+  const { address } = service;
+  const { files } = observed;
+  const list = files && listOf(hosts.cluster, address, files);
+  const own = list?.kind === 'list' ? list.servers.find((server) => server.address === address) : undefined;
+  const ownName = own?.addresses.length === 1 && service.mode !== 'standalone' ? own.addresses[0].host : '';
+  const named = withNamedFolders(view, observed.settings);
+  const paths = {
+    data: named.dataDirectory,
+    log: named.dataLogDirectory,
+    configuration: view.configurationPath,
+  };
+  const startFiles = [
+    paths.configuration,
+    `${paths.data}/myid`,
+    paths.log,
+    ...(files?.dynamic ? [files.dynamic.path] : []),
+  ];
+  const script = hostScript(
+    named,
+    'alive',
+    serverScript(paths.data, paths.log, startFiles),
+    nextStartScript(starter, ownName),
+    readOptionsFile({}),
+    nameCacheScript,
+    service.mode === null ? [serverLogLibrary(starter), readLog, troubleScript] : [],
+  );
+  const host = await readServer(hosts, view, script, memberSchema);
+  if (host.kind === 'unknown') return host;
+  const next = nextOptionsOf(host.options, host, starter);
+  const peers = (list?.kind === 'list' ? list.servers : []).flatMap(({ address: peer, addresses }) =>
+    addresses.length === 1 ? [{ ...addresses[0], address: peer }] : [],
+  );
+  return {
+    kind: 'known',
+    address,
+    ...known,
+    host,
+    settings: effectiveSettings(next.all, [...observed.settings, ...Object.entries(settings)]),
+    paths,
+    // A container can publish the port of its own line under another number.
+    ports: { ...view.ports, electionPort: own?.addresses[0].electionPort ?? view.ports.electionPort },
+    shell: { script: (...parts) => hostScript(named, 'alive', ...parts), dial: view.dial },
+    start: host,
+    ownName,
+    listFault: list?.kind === 'unsupported' ? list.reason : null,
+    peers,
+    next,
+    cache: host,
+  };
+}
+
+function absolute(folder: string | undefined): string | undefined {
+  return folder?.startsWith('/') === true ? join(folder, '.') : undefined;
+}
+
+/** The next start uses the folders in `zoo.cfg`. The cluster file counts only where these are relative. */
+function withNamedFolders(view: ServerView, settings: ReadonlyMap<string, string>): ServerView {
+  return {
+    ...view,
+    dataDirectory: absolute(settings.get('dataDir')) ?? view.dataDirectory,
+    dataLogDirectory:
+      absolute(settings.get('dataLogDir') ?? settings.get('dataDir')) ?? view.dataLogDirectory,
+  };
+}
+
+export function nextStartScript({ unit, sudoCommands, stopsBy }: ServerStarter, ownName: string): ShellPart {
+  const script = readStartFile({
+    unit: unit ?? '',
+    own_name: ownName,
+    sudo_commands: sudoCommands,
+    stops_by: stopsBy,
+  });
+  return [ownerSignsLibrary, environmentFile({}), script];
+}

@@ -1,0 +1,42 @@
+// Compares the tree that the recovered servers have loaded with the digest that the source has recorded for its last
+// transaction. Equal servers prove nothing about that, because they have got equal copies.
+
+import type { ServiceObservation } from '../../model/server-report.js';
+import type { RecoveryChoice, SourceComparison } from '../../planner/recovery/recovery.js';
+import { hostDisk } from '../disk/host-disk.js';
+import { firstRunAfter } from '../disk/log-ends.js';
+import { unknownBecause } from '../disk/read-disk.js';
+import { diskOwnerOf } from '../read/disk-site.js';
+import { knownServer, type SiteHosts } from '../site.js';
+
+/** `services`: the recovered servers, which all serve. Read-only. */
+export async function compareWithSource(
+  hosts: SiteHosts,
+  { source, epoch }: RecoveryChoice,
+  services: readonly ServiceObservation[],
+): Promise<SourceComparison> {
+  const recorded = source.integrity?.digest ?? null;
+  if (recorded === null) return { kind: 'not-compared', because: 'no-digest' };
+  const leader = services.find(({ mode }) => mode === 'leader' || mode === 'standalone');
+  const served = leader ? await firstDigestOn(hosts, leader.address, BigInt(source.last.zxid), epoch) : null;
+  if (served !== null) return { kind: served === recorded ? 'equal' : 'differs', by: 'first-transaction' };
+  // While a server loads a log, it compares its tree with the digest in each transaction (`DataTree.compareDigest`).
+  const counts = services.flatMap(({ digestMismatches }) => digestMismatches ?? []);
+  if (counts.length === 0) return { kind: 'not-compared', because: 'not-reported' };
+  return { kind: counts.every((count) => count === 0) ? 'equal' : 'differs', by: 'servers' };
+}
+
+/** The digest of the leader's tree before any write. The first new transaction has it, if that only opens a session. */
+async function firstDigestOn(
+  hosts: SiteHosts,
+  leader: string,
+  last: bigint,
+  epoch: number,
+): Promise<string | null> {
+  const disk = await hostDisk(hosts, diskOwnerOf(knownServer(hosts.cluster, leader)));
+  if (disk.kind === 'unknown') return null;
+  const run = await firstRunAfter(disk, last).catch(unknownBecause);
+  if (run === null || 'kind' in run) return null;
+  // A standalone server continues the zxids of the source.
+  return [(BigInt(epoch + 1) << 32n) + 1n, last + 1n].includes(run.first.zxid) ? run.digestBefore : null;
+}

@@ -1,0 +1,220 @@
+// Copies the snapshots and logs of the source to a folder beside the data of each server. No host needs SSH to
+// another one: the files pass through this machine. No server sees them before replace-data.sh moves them.
+
+import type { Writable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import type { Outcome } from '../../engine/contract/platform.js';
+import type { TaskContext } from '../../engine/contract/task.js';
+import type { Address } from '../../model/ensemble.js';
+import { countWords } from '../../model/wording.js';
+import type { RecoverySource } from '../../planner/recovery/recovery.js';
+import { dataSizeWords, recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
+import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
+import type { CommandResult } from '../../remote/transport.js';
+import { type DiskContent, partBytes } from '../disk/disk-content.js';
+import type { DiskFiles } from '../disk/disk-files.js';
+import { logHeader } from '../disk/formats/log-format.js';
+import type { FilePart } from '../disk/transaction-chain.js';
+import { hostLines } from '../host/shell-report.js';
+import { failed } from '../../engine/contract/outcome.js';
+import { hostScript } from '../read/host-script.js';
+import { knownServer } from '../site.js';
+import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
+import { PosixChecksum } from './posix-checksum.js';
+import { readFolder, readOnHost, sourceFacts } from './read-sources.js';
+import { type Sent, streamFile } from './stream-file.js';
+
+const beginCopyFile = shellFile(new URL('./shell/begin-copy.sh', import.meta.url));
+const sendFile = shellFile(new URL('./shell/send-file.sh', import.meta.url));
+const filePartFile = shellFile(new URL('./shell/file-part.sh', import.meta.url), ['file', 'from', 'to']);
+const receiveFile = shellFile(new URL('./shell/receive-file.sh', import.meta.url), ['name', 'source']);
+const endCopyFile = shellFile(new URL('./shell/end-copy.sh', import.meta.url), ['checksums']);
+
+/** Longer than a script waits for an earlier one on its host (lock.sh). */
+const silenceMs = 120_000;
+/** A transfer that moves can take as long as it needs. */
+const transferLimitMs = 24 * 3_600_000;
+
+/** For work on the disk of one host: two minutes, and 10 MB/s. */
+export function diskWorkLimitMs(bytes: number): number {
+  return 120_000 + bytes / 10_000;
+}
+
+/** The source with its files. `backup` is null for a folder on this machine. Its `script` defines `file_part`. */
+interface OpenSource {
+  readonly kind: 'open';
+  readonly content: DiskContent;
+  readonly backup: { readonly host: Address; readonly script: (part: FilePart) => ShellPart } | null;
+  readonly send: (part: FilePart, output: Writable, signal: AbortSignal) => Promise<Sent>;
+}
+
+/** Safe to repeat: a repetition copies all files again. */
+export async function copyData(
+  hosts: RecoveryHosts,
+  source: RecoverySource,
+  targets: readonly Address[],
+  { progress, pauseRequested }: Pick<TaskContext, 'progress' | 'pauseRequested'>,
+): Promise<Outcome> {
+  const [opened, begun] = await Promise.all([
+    openSource(hosts, source),
+    onEachHost(targets, (address) => runOn(hosts, address, beginCopyFile({}))),
+  ]);
+  if (opened.kind !== 'open') return opened;
+  if (begun.kind !== 'done') return begun;
+  const { needed } = opened.content;
+  const facts = sourceFacts(opened.content);
+  if (facts?.integrity?.kind === 'damaged' && source.integrity?.kind !== 'damaged') {
+    const reason = `${recoverySourceWords(source)} is not whole: ${facts.integrity.damage.reason}`;
+    return failed(reason, 'begin another recovery, which shows what each source holds');
+  }
+  if (facts?.last.zxid !== source.last.zxid) {
+    const reason = `${recoverySourceWords(source)} no longer ends with the transaction ${source.last.zxid}`;
+    return failed(reason, 'find out who has changed these files');
+  }
+  const total = Math.ceil(partBytes(needed) / 1024 ** 2);
+  let copiedBytes = 0;
+  let shown = -1;
+  const onBytes = (bytes: number): void => {
+    copiedBytes += bytes;
+    const done = Math.min(total, Math.floor(copiedBytes / 1024 ** 2));
+    if (done > shown) progress({ kind: 'count', what: 'MB copied', done, total });
+    shown = done;
+  };
+  const checksums: string[] = [];
+  for (const part of needed) {
+    if (pauseRequested())
+      return { kind: 'unknown', reason: 'paused between two files', evidence: [], remedy: 'resume' };
+    const sent = await copyFile(hosts, opened, part, targets, onBytes);
+    if (sent.kind !== 'sent') return sent;
+    const { name, kind } = part.file;
+    // A read error within a pipe of the shell only shortens its output.
+    if (!sent.checksum.endsWith(` ${partBytes([part]) + (kind === 'log' ? logHeader.length : 0)}`))
+      return failed(`${name} of ${recoverySourceWords(source)} can't be read to its end`, 'check that disk');
+    checksums.push(`${name} ${sent.checksum}`);
+  }
+  progress({ kind: 'note', text: 'comparing the checksums, and waiting for the disks' });
+  const limitMs = diskWorkLimitMs(copiedBytes);
+  const ended = await onEachHost(targets, (address) =>
+    runOn(hosts, address, endCopyFile({ checksums }), { limitMs }),
+  );
+  if (ended.kind !== 'done') return ended;
+  const copied = `${countWords(needed.length, 'file')} with ${dataSizeWords(copiedBytes)}`;
+  return {
+    kind: 'done',
+    evidence: [`${copied} on ${countWords(targets.length, 'host')}, with the checksums of the source`],
+  };
+}
+
+/** The host that has the backup copies it by itself. */
+async function copyFile(
+  hosts: RecoveryHosts,
+  { backup, send }: OpenSource,
+  part: FilePart,
+  targets: readonly Address[],
+  onBytes: (bytes: number) => void,
+): Promise<Sent> {
+  const { name } = part.file;
+  const own = targets.filter((address) => address === backup?.host);
+  const [sent, copied] = await Promise.all([
+    streamFile(
+      {
+        from: backup?.host ?? 'this machine',
+        send: (output, signal) => send(part, output, signal),
+        to: targets.filter((address) => !own.includes(address)),
+        receive: (address, input, signal) =>
+          runOn({ ...hosts, signal }, address, receiveFile({ name, source: 'cat' }), {
+            input,
+            limitMs: transferLimitMs,
+          }),
+        onBytes,
+        silenceMs,
+      },
+      hosts.signal,
+    ),
+    onEachHost(own, (address) =>
+      runOn(hosts, address, [backup?.script(part) ?? [], receiveFile({ name, source: 'file_part' })], {
+        limitMs: diskWorkLimitMs(partBytes([part])),
+      }),
+    ),
+  ]);
+  return sent.kind === 'sent' && copied.kind !== 'done' ? copied : sent;
+}
+
+/** The disk of a survivor is read from the backup that this run has kept of it. So it outlasts its own replacement. */
+async function openSource(hosts: RecoveryHosts, source: RecoverySource): Promise<OpenSource | Outcome> {
+  const unreadable = (reason: string): Outcome =>
+    failed(`${recoverySourceWords(source)} can't be read: ${reason}`, 'correct the cause');
+  if (source.kind === 'folder') {
+    const content = await readFolder(hosts, source.path);
+    if (content.kind === 'unknown') return unreadable(content.reason);
+    return {
+      kind: 'open',
+      content,
+      backup: null,
+      send: (...sending) => sendFromFolder(content.at, ...sending),
+    };
+  }
+  const { host } = source;
+  const content = await readOnHost(
+    hosts,
+    host,
+    source.kind === 'backup' ? source.run : hosts.run,
+    source.before,
+  );
+  if (content.kind === 'unknown') return unreadable(content.reason);
+  const script = ({ file, from, to }: FilePart): ShellPart =>
+    filePartFile({ file: content.at.pathOf(file), from, to });
+  const view = knownServer(hosts.cluster, host);
+  const send: OpenSource['send'] = async (part, output, signal) => {
+    const command = shellScript('exec 3>&1 1>&2', hostScript(view, script(part), sendFile({})));
+    const result = await hosts.transport.run(view.dial, command, {
+      output,
+      timeoutMs: transferLimitMs,
+      signal,
+    });
+    return sentIn(result, host, part.file.name);
+  };
+  return { kind: 'open', content, backup: { host, script }, send };
+}
+
+async function sendFromFolder(
+  folder: DiskFiles,
+  { file, from, to }: FilePart,
+  output: Writable,
+  signal: AbortSignal,
+): Promise<Sent> {
+  const checksum = new PosixChecksum();
+  async function* chunks(): AsyncGenerator<Buffer> {
+    for (const bytes of [file.kind === 'log' ? [logHeader] : [], folder.open(file, { from, to })])
+      for await (const chunk of bytes) {
+        checksum.add(chunk);
+        yield chunk;
+      }
+  }
+  try {
+    await pipeline(chunks, output, { signal, end: false });
+    return { kind: 'sent', checksum: checksum.text() };
+  } catch (error) {
+    const reason = `can't read ${file.name} in ${folder.name}: ${error instanceof Error ? error.message : String(error)}`;
+    return { kind: signal.aborted ? 'unknown' : 'failed', reason, evidence: [], remedy: 'correct the cause' };
+  }
+}
+
+/** Parses what send-file.sh on `host` has printed beside the file `name`. */
+export function sentIn(result: CommandResult, host: Address, name: string): Sent {
+  const remedy = `check ${host} and its disk`;
+  if (result.kind === 'unknown')
+    return { kind: 'unknown', reason: `${host}: ${result.reason}`, evidence: [], remedy };
+  const {
+    checksum = '',
+    failed: failure = `can't send ${name}`,
+    detail = '',
+  } = Object.fromEntries(hostLines(result.stderr));
+  if (result.status === 0 && /^\d+ \d+$/.test(checksum)) return { kind: 'sent', checksum };
+  return {
+    kind: 'failed',
+    reason: `${host}: ${failure}: ${detail || `status ${result.status}`}`,
+    evidence: [],
+    remedy,
+  };
+}

@@ -1,0 +1,56 @@
+// Runs the scripts of a recovery on several hosts at once.
+
+import type { Readable } from 'node:stream';
+import type { Outcome } from '../../engine/contract/platform.js';
+import type { Address } from '../../model/ensemble.js';
+import { shellFile, type ShellPart } from '../../remote/shell-file.js';
+import { type Ownership, fileLibraries, scriptOutcome, changeLimitMs } from '../change/change-files.js';
+import { setAsideLibrary } from '../keep/set-aside.js';
+import { hostScript } from '../read/host-script.js';
+import { knownServer } from '../site.js';
+import type { ReadingHosts } from './read-sources.js';
+
+export const claimFile = shellFile(new URL('./shell/claim.sh', import.meta.url), ['run']);
+
+/** The hosts of one recovery. `run` is its name. */
+export interface RecoveryHosts extends ReadingHosts {
+  readonly run: string;
+}
+
+/** Runs a script that needs claim.sh, and neither starts nor stops the server. Never throws. */
+export async function runOn(
+  { cluster, transport, signal, run }: RecoveryHosts,
+  address: Address,
+  script: ShellPart,
+  {
+    input,
+    ownership,
+    limitMs: timeoutMs = changeLimitMs,
+  }: { readonly input?: Readable; readonly ownership?: Ownership; readonly limitMs?: number } = {},
+): Promise<Outcome> {
+  const host = knownServer(cluster, address);
+  const text = hostScript(host, fileLibraries(ownership), setAsideLibrary, claimFile({ run }), script);
+  return scriptOutcome(
+    host,
+    await transport.run(host.dial, text, { stdin: '', timeoutMs, signal, ...(input && { input }) }),
+  ).outcome;
+}
+
+/** Does the work on all hosts at the same time, and waits for all. The outcome is that of the first that has failed. */
+export async function onEachHost(
+  addresses: readonly Address[],
+  work: (address: Address) => Promise<Outcome>,
+): Promise<Outcome> {
+  const results = await Promise.all(
+    addresses.map(async (address) => ({ address, outcome: await work(address) })),
+  );
+  const evidence = results.flatMap(({ address, outcome }) => {
+    const lines = outcome.kind === 'done' ? outcome.evidence : [...outcome.evidence, outcome.reason];
+    return lines.length === 0 ? [] : [`${address}: ${lines.join(', ')}`];
+  });
+  for (const { address, outcome } of results) {
+    if (outcome.kind === 'failed') return { ...outcome, evidence };
+    if (outcome.kind === 'unknown') return { ...outcome, reason: `${address}: ${outcome.reason}`, evidence };
+  }
+  return { kind: 'done', evidence };
+}

@@ -1,0 +1,125 @@
+// What the operator asks of `succession recover`, what a platform answers, and the command line for a request.
+
+import type { Failure } from '../../engine/contract/failure.js';
+import type { Address } from '../../model/ensemble.js';
+import { typedCommand } from '../../model/shell-word.js';
+import type { Recovery, RecoverySource } from '../../planner/recovery/recovery.js';
+import type { LostAndNew, RecoveryParts } from '../../planner/recovery/recovery-plan.js';
+
+/** The data that the operator asks for. A backup without a `host` is the best one that any host has. `before`: a zxid. */
+export type WantedSource =
+  | { readonly kind: 'best-disk' }
+  | { readonly kind: 'disk'; readonly host: Address; readonly before?: string | undefined }
+  | {
+      readonly kind: 'backup';
+      readonly run: string;
+      readonly host: Address | null;
+      readonly before?: string | undefined;
+    }
+  | { readonly kind: 'folder'; readonly path: string };
+
+/** The options of `succession recover`. */
+export interface RecoveryRequest {
+  readonly clusterFile: string;
+  readonly gone: readonly Address[];
+  readonly replacements: readonly LostAndNew[];
+  readonly source: WantedSource;
+  /** `--take-over`: unfinished recoveries of other machines. */
+  readonly takesOver: readonly string[];
+  /** The options that turn a refusal off. */
+  readonly overrides: readonly ('--allow-damaged-source' | '--ignore-logs')[];
+}
+
+export interface LocalHistory {
+  /** The hosts that unfinished runs have changed. The cluster file does not name their new members yet. */
+  readonly changedHosts: readonly Address[];
+  /** All runs on this cluster. No process works on them. */
+  readonly runs: readonly string[];
+  readonly highestEpoch: number;
+}
+
+/** What a platform has found out for a recovery, without a change on any host. */
+export type RecoverySurvey<Site> =
+  | {
+      readonly kind: 'ready';
+      /** It has all hosts of the recovery. */
+      readonly cluster: Site;
+      readonly to: RecoveryParts['to'];
+      readonly observers: RecoveryParts['observers'];
+      readonly recovery: Recovery;
+      /** What the operator should know about the hosts, a sentence each. */
+      readonly notes: readonly string[];
+    }
+  | RecoveryRefusal;
+
+/** `bad-input`: the options contradict the ensemble. `refused`: the hosts are not as the request assumes. */
+export type RecoveryRefusal =
+  | { readonly kind: 'bad-input'; readonly lines: readonly string[] }
+  | { readonly kind: 'refused'; readonly failure: Failure };
+
+/** The request that leads to this source. */
+export function wantedSourceOf(source: RecoverySource): WantedSource {
+  switch (source.kind) {
+    case 'best-disk':
+      return { kind: 'best-disk' };
+    case 'disk':
+      return { kind: 'disk', host: source.host, before: source.before };
+    case 'backup':
+      return { kind: 'backup', run: source.run, host: source.host, before: source.before };
+    case 'folder':
+      return { kind: 'folder', path: source.path };
+  }
+}
+
+/** The same request with further lost hosts. None of them can be a new member, or the source of the data. */
+export function withFurtherGone(request: RecoveryRequest, lost: readonly Address[]): RecoveryRequest {
+  const { source } = request;
+  const isSourceLost = 'host' in source && source.host !== null && lost.includes(source.host);
+  const other: WantedSource =
+    source.kind === 'backup' ? { kind: 'backup', run: source.run, host: null } : { kind: 'best-disk' };
+  return {
+    ...(isSourceLost ? withSource(request, other) : request),
+    gone: [...new Set([...request.gone, ...lost])],
+    replacements: request.replacements.filter(({ added }) => !lost.includes(added)),
+  };
+}
+
+/** The same request with another source. A consent to the damage of one source does not count for another. */
+export function withSource(request: RecoveryRequest, source: WantedSource): RecoveryRequest {
+  const overrides = request.overrides.filter((option) => option !== '--allow-damaged-source');
+  return { ...request, source, overrides };
+}
+
+/** The command line, without `--confirm`: the operator must first read what that command would lose. */
+export function recoverCommandLine({
+  clusterFile,
+  gone,
+  replacements,
+  source,
+  takesOver,
+  overrides,
+}: RecoveryRequest): string {
+  const words = [
+    ['succession', 'recover', '--cluster', clusterFile],
+    ...gone.map((host) => ['--gone', host]),
+    ...replacements.map(({ lost, added }) => ['--replace', `${lost}=${added}`]),
+    sourceOptions(source),
+    'before' in source && source.before !== undefined ? ['--before', source.before] : [],
+    ...takesOver.map((run) => ['--take-over', run]),
+    overrides,
+  ];
+  return typedCommand(words.flat());
+}
+
+function sourceOptions(source: WantedSource): readonly string[] {
+  switch (source.kind) {
+    case 'best-disk':
+      return [];
+    case 'disk':
+      return ['--from-disk', source.host];
+    case 'backup':
+      return ['--from-backup', source.run, ...(source.host === null ? [] : ['--from-disk', source.host])];
+    case 'folder':
+      return ['--from-folder', source.path];
+  }
+}

@@ -1,0 +1,166 @@
+// The work of a recovery, as tasks in their order. recovery-site.ts names what differs between hosts and pods.
+//
+// 1. Mark each host with the name of the run, so that no second recovery can change it.
+// 2. Stop all survivors. None can start again by itself.
+// 3. Keep the files of each disk, compare the disks, and journal which data all servers get.
+// 4. Copy these data beside the data of each server. A backup does not change, so hosts get it before step 2.
+// 5. Give each server the data, a much higher epoch and the new server list.
+// 6. Start the servers. All have the same data, so their order does not matter.
+
+import { failed } from '../../engine/contract/outcome.js';
+import type { Outcome } from '../../engine/contract/platform.js';
+import type { RunTasks, Task, TaskContext, TaskReading } from '../../engine/contract/task.js';
+import type { TaskOutputs } from '../../engine/contract/task-data.js';
+import type { TaskKind } from '../../engine/contract/task-kinds.js';
+import { addressesIn } from '../../model/ensemble.js';
+import { invariant } from '../../model/invariant.js';
+import { formatList } from '../../model/wording.js';
+import type { Plan } from '../../planner/plan.js';
+import { isUsable } from '../../planner/recovery/choose-disk.js';
+import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
+import { shellFile } from '../../remote/shell-file.js';
+import { compareRecoveredData } from './compare-data.js';
+import { compareDisks } from './compare-disks.js';
+import { copyData, diskWorkLimitMs } from './copy-data.js';
+import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
+import { otherRecoveries, requestOf } from './other-recoveries.js';
+import type { RecoverySite, SiteWork } from './recovery-site.js';
+import { leadersAmong } from './survey-result.js';
+
+const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url));
+const newDataFile = shellFile(new URL('./shell/new-data.sh', import.meta.url), ['epoch']);
+
+/** `limitMs`: how long an observer can take until it serves. */
+export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery, limitMs: number): RunTasks {
+  const targets = addressesIn(plan.to, plan.observers?.to ?? []);
+  const hostsOf = ({ run, signal, progress }: TaskContext): RecoveryHosts => ({
+    cluster: site.cluster,
+    transport: site.diskTransport(run),
+    signal,
+    run,
+    say: (text) => progress({ kind: 'note', text }),
+  });
+  const change = (kind: TaskKind, sentence: string, perform: (work: SiteWork) => Promise<Outcome>): Task =>
+    repeatableTask(kind, sentence, (context) =>
+      perform({ hosts: hostsOf(context), plan, recovery, targets, context }),
+    );
+
+  const claim = change('claim-hosts', 'mark the hosts, so that no other recovery changes them', site.claim);
+  const copy = change('copy-data', `copy the data to ${formatList(targets)}`, copySource);
+  const isSourceFixed = recovery.source.kind === 'backup' || recovery.source.kind === 'folder';
+  const isCopiedEarly = isSourceFixed && site.copiesEarly;
+  return {
+    beforeRun: () => [claim, ...(isCopiedEarly ? [copy] : [])],
+    beforeStage: () => [
+      change('stop-all', 'stop all surviving servers', (work) => stopAll(site, work)),
+      change('keep-disks', 'keep the files of each surviving disk', keepDisks),
+      readingTask('compare-disks', 'compare what the stopped disks hold', (context) =>
+        compareDisks(site, hostsOf(context), recovery, requestOf(plan, recovery, context.clusterFile)),
+      ),
+      ...(isCopiedEarly ? [] : [copy]),
+      change(
+        'replace-data',
+        'give each server the data, a much higher epoch and the new server list',
+        (work) => replaceData(site, work),
+      ),
+      change('start-all', 'start all servers', site.start),
+    ],
+    afterStage: () => [
+      readingTask(
+        'compare-data',
+        'compare the data of all servers with each other and with the source',
+        (context) => compareRecoveredData(site, choiceOf(context), targets, limitMs, context),
+      ),
+    ],
+    afterRun: (stages) => [
+      ...site.lastChecks(stages),
+      change('release-hosts', 'remove the mark of the recovery from the hosts', site.release),
+    ],
+    otherRecoveries: (state) => otherRecoveries(site, plan, recovery, state),
+  };
+}
+
+/**
+ * A task whose scripts find out by themselves what is left to do. So each process performs it until it has succeeded.
+ * After a lost connection it is performed once more, and then the run stops with that cause.
+ */
+function repeatableTask(
+  kind: TaskKind,
+  sentence: string,
+  perform: (context: TaskContext) => Promise<Outcome>,
+): Task {
+  let last: (Outcome & { readonly outputs?: TaskOutputs }) | null = null;
+  return {
+    id: kind,
+    kind,
+    sentence,
+    check: async () => ({
+      kind: last?.kind === 'done' ? 'done' : 'to-do',
+      evidence: last?.evidence ?? [],
+      outputs: last?.outputs ?? {},
+    }),
+    perform: async (context) => {
+      const isLastTry = last !== null;
+      last = await perform(context);
+      const isInterrupted = context.signal.aborted || context.pauseRequested();
+      return last.kind === 'unknown' && isLastTry && !isInterrupted ? { ...last, kind: 'failed' } : last;
+    },
+  };
+}
+
+/** A task that only reads: its check is done or refuses. */
+function readingTask(
+  kind: TaskKind,
+  sentence: string,
+  check: (context: TaskContext) => Promise<TaskReading>,
+): Task {
+  return { id: kind, kind, sentence, check, perform: async () => ({ kind: 'done', evidence: [] }) };
+}
+
+async function stopAll(site: RecoverySite, work: SiteWork): Promise<Outcome> {
+  const { hosts, plan, recovery } = work;
+  const obstacle = await site.stopObstacle(work);
+  if (obstacle !== null) return obstacle;
+  // The operator has not agreed to replace data that clients use.
+  if (recovery.leaders.length === 0) {
+    const services = await Promise.all(
+      recovery.survivors.map((address) => site.platform.observeService(address, hosts.signal)),
+    );
+    const [leader] = leadersAmong(
+      plan.from,
+      services.map((service) => ({ address: service.address, service })),
+    );
+    if (leader !== undefined)
+      return failed(
+        `a quorum serves again, and ${leader.host} leads`,
+        'end this recovery with the rollback below, and check the ensemble with `succession status`',
+      );
+  }
+  return site.stop(work);
+}
+
+function keepDisks({ hosts, recovery }: SiteWork): Promise<Outcome> {
+  // Where hard links are impossible, all old snapshots and logs are copied too.
+  const limitMs = diskWorkLimitMs(
+    20 * Math.max(0, ...recovery.disks.map((disk) => (isUsable(disk) ? disk.bytes : 0))),
+  );
+  return onEachHost(recovery.survivors, (address) => runOn(hosts, address, keepDiskFile({}), { limitMs }));
+}
+
+function copySource({ hosts, recovery, targets, context }: SiteWork): Promise<Outcome> {
+  return copyData(hosts, context.outputs.recoveryChoice?.source ?? recovery.source, targets, context);
+}
+
+function replaceData(site: RecoverySite, work: SiteWork): Promise<Outcome> {
+  const { epoch, source } = choiceOf(work.context);
+  return site.replace(work, {
+    library: newDataFile({ epoch }),
+    stamp: `${work.hosts.run}/1`,
+    limitMs: diskWorkLimitMs(source.bytes),
+  });
+}
+
+function choiceOf({ outputs: { recoveryChoice } }: TaskContext): RecoveryChoice {
+  invariant(recoveryChoice !== undefined, 'the disks are compared before their data are replaced');
+  return recoveryChoice;
+}

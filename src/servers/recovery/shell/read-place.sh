@@ -1,0 +1,18 @@
+# Prints what earlier recoveries have left on a host, and its free space. Read-only.
+
+. ../../read/shell/host.sh
+. ../../examine/shell/space.sh
+
+show claimedBy "$data/succession.recovery"
+show replacedBy "$data/succession.replacing"
+say dataSpace "$(space_of "$data")"
+say logSpace "$(space_of "$log")"
+say dataFilesSpace "$(space_of "$data/version-2")"
+say logFilesSpace "$(space_of "$log/version-2")"
+say_backups "$data"
+for backup in "$data/succession-backup"/*; do
+  case $backup in
+    *.partial) ;;
+    *) [ ! -d "$backup/version-2" ] || say backup "${backup##*/}" ;;
+  esac
+done
