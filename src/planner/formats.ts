@@ -4,13 +4,13 @@ import type { Plan } from './plan.js';
 import { traitsOf } from './platform-traits.js';
 import type { Recovery } from './recovery/recovery.js';
 import { areSecurityRounds } from './route/setting-rounds.js';
-import { isByTemplate } from './stage-state.js';
 import { partsOf } from './work/added-restarts.js';
 import {
   beginsReconfiguration,
   isByReconfiguration,
   movesIn,
-  restartFactsOf,
+  reboots,
+  resizeIn,
   rollingWorkOf,
   workOf,
 } from './work/stage-work.js';
@@ -32,11 +32,7 @@ const features: readonly Feature[] = [
   // An earlier release would run such a plan as if all members had the list `from`.
   { version: 2, name: '`halfDone`', isIn: ({ halfDone }) => halfDone !== undefined },
   { version: 2, name: 'a recovery', isIn: (plan) => recoveriesIn(plan).length > 0 },
-  {
-    version: 3,
-    name: '`reboot`',
-    isIn: ({ stages }) => stages.some((stage) => restartFactsOf(stage).hostAway !== null),
-  },
+  { version: 3, name: '`reboot`', isIn: reboots },
   // An earlier release would restart the servers without a check of their certificates and logins.
   {
     version: 3,
@@ -49,11 +45,7 @@ const features: readonly Feature[] = [
   { version: 6, name: '`move`', isIn: ({ stages }) => movesIn(stages).length > 0 },
   { version: 6, name: 'reconfigEnabled=true', isIn: ({ stages }) => stages.some(beginsReconfiguration) },
   { version: 7, name: 'pods', isIn: hasPods },
-  {
-    version: 8,
-    name: 'a new number of pods',
-    isIn: ({ platform, stages }) => stages.some((stage) => isByTemplate(platform, stage)),
-  },
+  { version: 8, name: 'a new number of pods', isIn: (plan) => resizeIn(plan) !== undefined },
   // An earlier release has no tasks for it, and would leave the pods stopped.
   { version: 8, name: 'a recovery of pods', isIn: (plan) => hasPods(plan) && recoveriesIn(plan).length > 0 },
   {

@@ -6,8 +6,7 @@ import { sameEnsemble } from '../model/ensemble.js';
 import type { Fault } from '../model/fault.js';
 import type { Stage } from './plan.js';
 import { type RefusableWork, traitsOf } from './platform-traits.js';
-import { isByTemplate } from './stage-state.js';
-import { workOf } from './work/stage-work.js';
+import { workOn } from './work/stage-work.js';
 
 /** Why the platform does not make this change, and what to do instead. Null: it has no such objection. */
 export function refusalOfChange(platform: string, change: Change): Fault | null {
@@ -23,7 +22,7 @@ export function refusalOfChange(platform: string, change: Change): Fault | null 
 
 /** The same for the stage of a plan file. */
 export function refusalOfStage(platform: string, stage: Stage): Fault | null {
-  return isByTemplate(platform, stage) ? null : refusalOf(platform, workInStage(stage));
+  return refusalOf(platform, workInStage(platform, stage));
 }
 
 function refusalOf(platform: string, kinds: readonly RefusableWork[]): Fault | null {
@@ -60,8 +59,8 @@ function workInChange(change: Change): readonly RefusableWork[] {
   }
 }
 
-function workInStage(stage: Stage): readonly RefusableWork[] {
-  const work = workOf(stage);
+function workInStage(platform: string, stage: Stage): readonly RefusableWork[] {
+  const work = workOn(platform, stage);
   switch (work.kind) {
     case 'membership':
       return sameEnsemble(stage.from, stage.ensemble) && work.observers === null ? [] : ['members'];
@@ -70,6 +69,7 @@ function workInStage(stage: Stage): readonly RefusableWork[] {
       return ['members'];
     case 'move':
       return ['replacement'];
+    case 'resize':
     case 'recovery':
       return [];
     case 'rolling':

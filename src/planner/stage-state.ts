@@ -1,14 +1,12 @@
 // The state of a stage at one moment. The scheduler searches it, and the engine observes it.
 
-import { isResize } from '../model/change/replicas.js';
 import { type Address, idOf, type Member, noObservers } from '../model/ensemble.js';
 import { familyOf } from '../model/family.js';
 import type { ObservedState } from '../proof/zookeeper/script.js';
 import { isGone, type StageEnsembles, topologyOf } from '../proof/zookeeper/topology.js';
 import type { Plan, ServiceGate, Stage } from './plan.js';
-import { traitsOf } from './platform-traits.js';
 import { factsOf } from './work/rolling.js';
-import { emptyHostsOf, type StageWork, workOf } from './work/stage-work.js';
+import { emptyHostsOf, type StageWork, workOf, workOn } from './work/stage-work.js';
 
 /** A stage and its present state. Servers are all addresses of `from` and `to`. */
 export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving'> {
@@ -85,15 +83,7 @@ export function rulesOf(
   stage: Stage,
 ): StageRules {
   const accepted = quorumKerberos === true ? acceptedHosts(observers.from, stages.map(workOf)) : 'all';
-  const rules = rulesOfWork(workOf(stage), stage.fresh, accepted);
-  return isByTemplate(platform, stage) ? { ...rules, byTemplate: true } : rules;
-}
-
-/** Whether the stage changes the size of a StatefulSet, and does nothing else. */
-export function isByTemplate(platform: string, stage: Stage): boolean {
-  const work = workOf(stage);
-  const isPlain = work.kind === 'membership' && work.method === 'restart' && work.observers === null;
-  return isPlain && traitsOf(platform).capabilities.replicas && isResize(stage.from, stage.ensemble);
+  return rulesOfWork(workOn(platform, stage), stage.fresh, accepted);
 }
 
 /**
@@ -117,6 +107,8 @@ export function rulesOfWork(
     case 'observers':
     case 'recovery':
       return admission;
+    case 'resize':
+      return { ...admission, byTemplate: true };
     case 'admit':
       return accepted === 'all' ? {} : { ...admission, addsObservers: true };
     case 'move':

@@ -17,7 +17,7 @@ import { offer, type RunDirection } from '../contract/next-command.js';
 import type { GivenUp } from '../journal/events.js';
 import { withMembersGivenUp } from '../journal/fold-journal.js';
 import { currentStage, hasChangedCluster, isRollback, type RunState } from '../journal/run-state.js';
-import { isByTemplate } from '../../planner/stage-state.js';
+import { resizeIn } from '../../planner/work/stage-work.js';
 import { noSchedule } from '../loop/decide.js';
 import { idleSteps, proofRules } from '../loop/observe-and-prove.js';
 import {
@@ -55,8 +55,7 @@ export async function reviewLosses(
   direction: RunDirection,
   members: readonly LostMember[],
 ): Promise<LossReview | Refusal> {
-  if (before.plan.stages.some((stage) => isByTemplate(before.plan.platform, stage)))
-    return { kind: 'refused', failure: podsReturn(before) };
+  if (resizeIn(before.plan) !== undefined) return { kind: 'refused', failure: podsReturn(before) };
   const snapshot = await takeSnapshot(
     ports.platform,
     members.map(({ address }) => address),

@@ -5,8 +5,7 @@ import { describeEnsemble, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
-import { isByTemplate } from '../../planner/stage-state.js';
-import { movesIn, newSettingsOf, upgradesIn } from '../../planner/work/stage-work.js';
+import { movesIn, newSettingsOf, resizeIn, upgradesIn } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { type NextCommand, offer, type OfferedCommand } from '../contract/next-command.js';
 import { outputsOf } from '../contract/task.js';
@@ -48,11 +47,9 @@ export function wayBack(state: RunState): Failure {
   };
 }
 
-function oppositeChange(
-  { plan: { platform, from, to, stages }, clusterFile }: RunState,
-  isUpgrade: boolean,
-): readonly OfferedCommand[] {
-  if (stages.some((stage) => isByTemplate(platform, stage)))
+function oppositeChange({ plan, clusterFile }: RunState, isUpgrade: boolean): readonly OfferedCommand[] {
+  const { from, to, stages } = plan;
+  if (resizeIn(plan) !== undefined)
     return [offer({ kind: 'replicas', count: from.length }, 'return to the former size', clusterFile)];
   if (!sameEnsemble(from, to)) {
     const [joining, leaving] = [missingFrom(to, from), missingFrom(from, to)];

@@ -3,8 +3,8 @@
 
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
-import { goneIn, isByTemplate, notRebuiltYet } from '../../planner/stage-state.js';
-import { rollingWorkOf } from '../../planner/work/stage-work.js';
+import { goneIn, notRebuiltYet } from '../../planner/stage-state.js';
+import { rollingWorkOf, workOn } from '../../planner/work/stage-work.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { writing } from '../journal/journal.js';
@@ -167,9 +167,10 @@ async function explained({ log, platform, signal }: Run, stage: Stage, end: RunE
     ...goneIn(state.plan, stage).filter((host) => !stage.fresh.includes(host)),
   ];
   const expected = addressesIn(stage.ensemble).filter((host) => hasStarted(host) && !absent.includes(host));
-  const failure = isByTemplate(state.plan.platform, stage)
-    ? await withTemplateCause(platform, end.failure, signal)
-    : withFormerMachine(stage, end.failure);
+  const failure =
+    workOn(state.plan.platform, stage).kind === 'resize'
+      ? await withTemplateCause(platform, end.failure, signal)
+      : withFormerMachine(stage, end.failure);
   return { ...end, failure: await withCauses(platform, failure, expected, signal) };
 }
 

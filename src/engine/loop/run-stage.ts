@@ -2,6 +2,7 @@
 
 import { addressesIn } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
+import { workOn } from '../../planner/work/stage-work.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { Failure } from '../contract/failure.js';
 import { seedFailure } from '../gate/seed-progress.js';
@@ -91,9 +92,10 @@ async function takeNextStep(
   for (const address of servingOf(round.gate.services)) memory.served.add(address);
   const result = await takeStep(run, { stage, memory }, step, round);
   if (result.kind === 'failed') return stopped(result.failure);
+  const state = run.log.state();
   // Example: `update zk-0` has waited for the new server list in the chart, and has not evicted zk-0. It is still the next step.
   const isRepeated =
-    round.stageState.byTemplate === true && stepInFlight(run.log.state())?.result === 'unknown';
+    workOn(state.plan.platform, stage).kind === 'resize' && stepInFlight(state)?.result === 'unknown';
   if (result.kind === 'acted' && !isRepeated)
     memory.expectedSteps = round.remaining.slice(Math.max(1, idleSteps(round.stageState).length));
   return goOn;

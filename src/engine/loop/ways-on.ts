@@ -4,8 +4,8 @@ import { type Address, addressesIn, idOf, noObservers, quorumOf } from '../../mo
 import { acceptsConnections } from '../../model/member-condition.js';
 import type { Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
-import { goneIn, isByTemplate } from '../../planner/stage-state.js';
-import { restartFactsOf, rollingWorkOf } from '../../planner/work/stage-work.js';
+import { goneIn } from '../../planner/stage-state.js';
+import { restartFactsOf, rollingWorkOf, workOn } from '../../planner/work/stage-work.js';
 import { advise, type Trouble, waysOut } from '../contract/advise.js';
 import type { Failure, FailureCode } from '../contract/failure.js';
 import type { LostMember } from '../contract/lost-member.js';
@@ -82,7 +82,7 @@ export async function withWaysOn(
 
 /** A StatefulSet starts each of its pods again, so no member can be given up while its size changes. */
 function mayGiveUp({ plan }: RunState, stage: Stage, { code }: Failure): boolean {
-  return !needingPerson.includes(code) && !isByTemplate(plan.platform, stage);
+  return !needingPerson.includes(code) && workOn(plan.platform, stage).kind !== 'resize';
 }
 
 function serversAbout(state: RunState, { from, ensemble }: Stage, { code }: Failure): readonly Address[] {

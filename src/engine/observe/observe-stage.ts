@@ -9,7 +9,12 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import { gateOfOrder } from '../../planner/shortcuts.js';
 import { goneIn, rulesOf, type StageRules, startedBy } from '../../planner/stage-state.js';
-import { isByReconfiguration, observerChangeOf, restartFactsOf } from '../../planner/work/stage-work.js';
+import {
+  isByReconfiguration,
+  observerChangeOf,
+  restartFactsOf,
+  workOn,
+} from '../../planner/work/stage-work.js';
 import { stampOf } from '../contract/action.js';
 import type { Platform } from '../contract/platform.js';
 import type { RunSettings } from '../contract/settings.js';
@@ -100,6 +105,7 @@ function stageContext(state: RunState, stage: Stage): StageContext {
     .filter(({ step, done }) => done !== null && step.kind !== 'stop');
   return {
     stage,
+    work: workOn(plan.platform, stage),
     family,
     stamp: stampOf(state.run, stage.number),
     openHosts: [

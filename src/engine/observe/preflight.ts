@@ -15,7 +15,13 @@ import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
-import { emptyHostsOf, movesIn, observerChangeOf, restartFactsOf } from '../../planner/work/stage-work.js';
+import {
+  emptyHostsOf,
+  movesIn,
+  observerChangeOf,
+  restartFactsOf,
+  workOn,
+} from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady, type Readiness } from '../contract/host-problem.js';
 import type { HostObservation } from '../contract/observation.js';
@@ -240,6 +246,7 @@ function notAtStart({ plan, stage, family }: PlanStart, snapshot: ClusterSnapsho
   const reading = readState(
     {
       stage,
+      work: workOn(plan.platform, stage),
       family,
       stamp: '',
       openHosts: halfDone ?? openHosts,

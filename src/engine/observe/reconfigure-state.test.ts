@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Ensemble } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
+import { workOf } from '../../planner/work/stage-work.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { readReconfigureState } from './reconfigure-state.js';
@@ -67,6 +68,7 @@ function read(
 ): ReturnType<typeof readReconfigureState> {
   const context = {
     stage,
+    work: workOf(stage),
     family: '3.5.4',
     stamp: 'run/1',
     openHosts: [],

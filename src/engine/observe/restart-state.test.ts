@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
+import { workOf } from '../../planner/work/stage-work.js';
 import type { HostObservation, HostUnknown } from '../contract/observation.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { readRestartState } from './restart-state.js';
@@ -22,6 +23,7 @@ const stage: Stage = {
 };
 const context: StageContext = {
   stage,
+  work: workOf(stage),
   family: '3.5.4',
   stamp: 'run/1',
   openHosts: [],
@@ -226,7 +228,8 @@ describe('where a restart replaces the host', () => {
       [first, second, third].map((address) => [address, address === first ? found : host(address)]),
     );
     const services = new Map([second, third].map((address) => [address, service(address)]));
-    const reading = readRestartState({ ...context, stage: restart, ...changes }, { hosts, services });
+    const work = workOf(changes.stage ?? restart);
+    const reading = readRestartState({ ...context, stage: restart, work, ...changes }, { hosts, services });
     return reading.kind === 'refused' ? reading.failure.code : reading.stageState.servers[0];
   };
   const afterStep = { openHosts: [first], replaced: new Map([[first, 'a']]) };

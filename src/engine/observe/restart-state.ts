@@ -4,7 +4,6 @@ import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, describeEnsemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { type StageSide, type ServerState, withSeed } from '../../model/stage.js';
 import { factsOf } from '../../planner/work/rolling.js';
-import { rollingWorkOf, workOf } from '../../planner/work/stage-work.js';
 import { type HostObservation, instanceOf, type StoppedHost } from '../contract/observation.js';
 import type { LoadedList } from '../journal/events.js';
 import { type ClusterSnapshot, conditionIn, leadersOf, reconfigurableHost } from './cluster-snapshot.js';
@@ -110,9 +109,9 @@ function readWithoutFiles(
   snapshot: ClusterSnapshot,
   host: StoppedHost,
 ): ServerReading {
-  const { stage, reseeds, down = [] } = context;
+  const { stage, work, reseeds, down = [] } = context;
   const { address } = host;
-  const isResize = context.rules?.byTemplate === true;
+  const isResize = work.kind === 'resize';
   if (!isResize && !sameEnsemble(stage.from, stage.ensemble))
     return refusedState(hostUnknown(address, host.reason));
   const installed = ![...stage.fresh, ...reseeds].includes(address);
@@ -121,7 +120,7 @@ function readWithoutFiles(
   if (idOf(stage.ensemble, address) === undefined) return found({ ...stopped, holds: 'from' });
   if (installed && !mayBeDown(context, address) && !down.includes(address))
     return refusedState(memberStopped(host, snapshot));
-  const needsStep = isResize || !installed || rollingWorkOf(stage)?.servers.includes(address) === true;
+  const needsStep = isResize || !installed || (work.kind === 'rolling' && work.servers.includes(address));
   return found({ ...stopped, holds: needsStep ? 'from' : 'to' });
 }
 
@@ -144,10 +143,10 @@ function readInstalled(
  * Whether the step of a rollback repairs the files of this stopped member. Example: the operator's command has switched to a
  * release that has no `zoo.cfg`. The rollback runs the command with the former version, and brings the saved file back.
  */
-function canRestoreFiles({ stage, openHosts }: StageContext, { address, running }: HostObservation): boolean {
-  const work = rollingWorkOf(stage);
+function canRestoreFiles({ work, openHosts }: StageContext, { address, running }: HostObservation): boolean {
   return (
-    work?.config.kind === 'restore' &&
+    work.kind === 'rolling' &&
+    work.config.kind === 'restore' &&
     work.servers.includes(address) &&
     openHosts.includes(address) &&
     !running
@@ -242,12 +241,13 @@ function hasHadStep(
   host: HostObservation,
   hasNewList: boolean,
 ): boolean {
-  const work = workOf(context.stage);
+  const { work } = context;
   // The step writes the stamp while the server is stopped, so the stamp proves a restart.
   const isStamped = host.stamp === context.stamp || host.stamp === reseedStamp(context.stamp);
   const isRestarted = isStamped || isReplaced(context, host);
   switch (work.kind) {
     case 'membership':
+    case 'resize':
     case 'observers':
     case 'recovery':
     case 'move':

@@ -9,6 +9,7 @@ import type { ZooKeeperFamily } from '../../model/family.js';
 import type { ServerState } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
 import type { StageRules, StageState } from '../../planner/stage-state.js';
+import type { StageWork } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { LoadedList } from '../journal/events.js';
@@ -17,6 +18,7 @@ import type { SeedContext } from './seed-state.js';
 /** What the plan and the journal add to the observations. The preflight leaves out what only a run has. */
 export interface StageContext {
   readonly stage: Stage;
+  readonly work: StageWork;
   readonly family: ZooKeeperFamily;
   /** The stamp that the steps of this stage leave on a disk. */
   readonly stamp: string;
@@ -81,11 +83,11 @@ export function reseedStamp(stamp: string): string {
  * False for a host that must still start from an empty disk in this stage. The stamp shows that it has done
  * so. An install that was interrupted before the first start has left the stamp but no data, and is repeated.
  */
-export function isInstalled({ stage, stamp, reseeds, rules }: StageContext, host: HostObservation): boolean {
+export function isInstalled({ stage, stamp, reseeds, work }: StageContext, host: HostObservation): boolean {
   const isReseeded = reseeds.includes(host.address);
   if (!isReseeded && !stage.fresh.includes(host.address)) return true;
   // The StatefulSet starts a new pod on a new claim, and nothing can write a stamp before that.
-  if (!isReseeded && rules?.byTemplate === true) return host.running;
+  if (!isReseeded && work.kind === 'resize') return host.running;
   return host.stamp === (isReseeded ? reseedStamp(stamp) : stamp) && (host.running || host.hasData);
 }
 

@@ -51,7 +51,7 @@ import {
   type ConfigChange,
   type RollingWork,
   rollingWorkOf,
-  type StageWork,
+  type CommonWork,
   workOf,
 } from '../../planner/work/stage-work.js';
 import { waysSection } from './refusal.js';
@@ -137,7 +137,7 @@ function wayBackSection({ stages }: Plan): readonly Section[] {
   return section('Way back', ...sentences.map((text) => paragraph(text)));
 }
 
-function wayBackSentences(work: StageWork, stages: Plan['stages']): readonly string[] {
+function wayBackSentences(work: CommonWork, stages: Plan['stages']): readonly string[] {
   switch (work.kind) {
     case 'membership':
     case 'observers':

@@ -47,6 +47,7 @@ function whyNow(transition: Transition, context: ExplainedStage): string {
   const { work } = transition;
   switch (work.kind) {
     case 'membership':
+    case 'resize':
     case 'recovery':
       return whyMembersChange(transition, context);
     case 'observers':

@@ -53,8 +53,6 @@ export interface StageOptions extends GateBasis {
   /** Whether its clients have connection strings of their own, which a run can't change. */
   readonly hasOwnClients: boolean;
   readonly onStage: OnStage;
-  /** See `StageEnsembles.byTemplate`. */
-  readonly byTemplate?: true;
 }
 
 /** The first transition without a safe schedule. */
@@ -96,11 +94,10 @@ export function draftByRestart(transitions: readonly Transition[], setting: Stag
 export function rulesIn(
   transitions: readonly Transition[],
   { work, fresh }: Transition,
-  { quorumKerberos, observers, byTemplate }: StageOptions,
+  { quorumKerberos, observers }: StageOptions,
 ): StageRules {
   const works = transitions.map((transition) => transition.work);
-  const rules = rulesOfWork(work, fresh, quorumKerberos ? acceptedHosts(observers, works) : 'all');
-  return { ...rules, ...(byTemplate && { byTemplate }) };
+  return rulesOfWork(work, fresh, quorumKerberos ? acceptedHosts(observers, works) : 'all');
 }
 
 /**

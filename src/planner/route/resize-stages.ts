@@ -8,14 +8,10 @@ import { formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
 import type { PlanRequest } from '../request.js';
 import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
-import { membershipChange } from './transition.js';
 
 export function resizeStages(from: Ensemble, to: Ensemble, setting: StageOptions): BuiltStages {
   const kind = to.length > from.length ? 'grow' : 'shrink';
-  return buildStages([membershipChange({ kind, from, to, fresh: missingFrom(from, to) }, 'restart')], {
-    ...setting,
-    byTemplate: true,
-  });
+  return buildStages([{ kind, from, to, fresh: missingFrom(from, to), work: { kind: 'resize' } }], setting);
 }
 
 /** Why the pods can't get another list one after the other. */

@@ -24,6 +24,7 @@ export function changesServerList({ kind, work }: Pick<Transition, 'kind' | 'wor
   switch (work.kind) {
     case 'membership':
       return kind !== 'rebuild';
+    case 'resize':
     case 'observers':
     case 'admit':
     case 'recovery':

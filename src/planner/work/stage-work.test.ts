@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Stage } from '../plan.js';
-import { type StageFrame, stageOf, type StageWork, workOf } from './stage-work.js';
+import { type StageFrame, stageOf, type StageWork, workOf, workOn } from './stage-work.js';
 
 const members = [1, 2, 3].map((id) => ({ id, address: `zk${id}` }));
 const frame: StageFrame = {
@@ -75,6 +75,15 @@ test.each<[string, Partial<Stage>, StageWork]>([
   const stage: Stage = { number, kind, method: 'restart', ...rest, ...fields };
   expect(workOf(stage)).toEqual(work);
   expect(JSON.stringify(stageOf(stage, work))).toBe(JSON.stringify(stage));
+});
+
+test('a change of the last members is a resize only on Kubernetes, and is stored as on hosts', () => {
+  const stage = stageOf({ ...frame, kind: 'shrink', ensemble: members.slice(0, 2) }, { kind: 'resize' });
+  expect(workOn('kubernetes', stage)).toEqual({ kind: 'resize' });
+  expect(workOn('zookeeper', stage).kind).toBe('membership');
+  expect(JSON.stringify(stageOf(stage, workOn('zookeeper', stage)))).toBe(JSON.stringify(stage));
+  for (const other of [{ ensemble: members.slice(1) }, { method: 'reconfigure' }, { observers }] as const)
+    expect(workOn('kubernetes', { ...stage, ...other }).kind).toBe('membership');
 });
 
 test('in a journal whose stage contradicts its kind, the fields decide', () => {

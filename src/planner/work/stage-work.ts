@@ -5,16 +5,21 @@
 // those fields, and `checkPlan` refuses a file in which they contradict each other. The views, the proof and
 // the engine all use `StageWork`, so they can't disagree on what a stage does.
 
+import { isResize } from '../../model/change/replicas.js';
 import type { VersionStep } from '../../model/change/upgrade.js';
 import type { Address, Member } from '../../model/ensemble.js';
 import type { StepKind } from '../../model/stage.js';
-import type { NewConfiguration, ObserverChange, Stage } from '../plan.js';
+import type { NewConfiguration, ObserverChange, Plan, Stage } from '../plan.js';
+import { traitsOf } from '../platform-traits.js';
 import type { Recovery } from '../recovery/recovery.js';
 import { factsOf, type RestartFacts, type RollingKind } from './rolling.js';
 import type { Move } from './move.js';
 import { enablesReconfiguration } from '../../model/change/setting.js';
 
-export type StageWork = MembershipWork | ObserversWork | AdmitWork | RollingWork | RecoveryWork | MoveWork;
+export type StageWork = CommonWork | ResizeWork;
+
+/** The work that the fields of a stage show without its platform. */
+export type CommonWork = MembershipWork | ObserversWork | AdmitWork | RollingWork | RecoveryWork | MoveWork;
 
 /** How a server list changes: each server restarts with the new list, or the running ensemble changes it. */
 export type ListMethod = Stage['method'];
@@ -28,6 +33,11 @@ export interface MembershipWork {
    * observer in the same stage. A rollback also removes the hosts that an `admit` stage has listed.
    */
   readonly observers: ObserverChange | null;
+}
+
+/** A StatefulSet gets another size. Each pod that starts takes its server list from the set's template. */
+interface ResizeWork {
+  readonly kind: 'resize';
 }
 
 /** Observers join, leave or are rebuilt. Tasks do this work: the steps only start members that are down. */
@@ -94,7 +104,15 @@ export type StoredWork = Pick<Stage, 'kind' | 'method' | OptionalField>;
  * The work of a stage. It never fails, because every journal must open: if `kind` contradicts the other
  * fields, those fields decide. `checkPlan` refuses such a plan before a run starts.
  */
-export function workOf(stage: StoredWork): StageWork {
+export function workOn(platform: string, stage: Stage): StageWork {
+  const work = workOf(stage);
+  const isPlain = work.kind === 'membership' && work.method === 'restart' && work.observers === null;
+  const isOfPods = isPlain && traitsOf(platform).capabilities.replicas;
+  return isOfPods && isResize(stage.from, stage.ensemble) ? { kind: 'resize' } : work;
+}
+
+/** The same for readers to which a resize is a change of members like any other. It is stored as one. */
+export function workOf(stage: StoredWork): CommonWork {
   const { kind, method, admits, restarts, observers, recovery, move } = stage;
   if (move !== undefined) return { kind: 'move', move };
   if (recovery !== undefined) return { kind: 'recovery', recovery };
@@ -128,7 +146,7 @@ export function plainRestarts(
   return { kind: 'rolling', servers, config, whileStopped: null, how: { kind: 'restart' } };
 }
 
-/** The stage that does this work: the inverse of `workOf`. If `frame` is a stage, its work is replaced. */
+/** The stage that does this work: the inverse of `workOn`. If `frame` is a stage, its work is replaced. */
 export function stageOf(frame: StageFrame, work: StageWork): Stage {
   const { number, kind, from, ensemble, renumbered, fresh, fullStop, reason, steps } = frame;
   const { method, ...optional } = fieldsOf(work);
@@ -141,6 +159,8 @@ function fieldsOf(work: StageWork): Omit<StoredWork, 'kind'> {
     case 'membership':
     case 'observers':
       return { method: work.method, ...(work.observers === null ? {} : { observers: work.observers }) };
+    case 'resize':
+      return { method: 'restart' };
     case 'admit':
       return { method: 'restart', admits: work.hosts };
     case 'recovery':
@@ -259,6 +279,11 @@ export function stepVerb(kind: StepKind, stage: StoredWork | undefined): string 
 /** Whether hosts reboot in these stages. A reboot shares its plan with no other work. */
 export function reboots({ stages }: { readonly stages: readonly StoredWork[] }): boolean {
   return stages.some((stage) => restartFactsOf(stage).hostAway !== null);
+}
+
+/** The stage that resizes a StatefulSet, if the plan has one. */
+export function resizeIn({ platform, stages }: Pick<Plan, 'platform' | 'stages'>): Stage | undefined {
+  return stages.find((stage) => workOn(platform, stage).kind === 'resize');
 }
 
 /** The rolling work of those stages that belong to an upgrade, or to its rollback. */

@@ -3,7 +3,7 @@ import { settingsFor, withSyncTime } from '../../engine/contract/settings.js';
 import type { RunTasks } from '../../engine/contract/task.js';
 import { addressesIn } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
-import { isByTemplate } from '../../planner/stage-state.js';
+import { resizeIn } from '../../planner/work/stage-work.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { siteObserver } from '../../servers/read/site-observer.js';
 import { syncTimeMs, tickOf } from '../../servers/site.js';
@@ -113,8 +113,8 @@ export function liveSet(described: SetCluster): LiveCluster {
   };
 }
 
-function withResize(hosts: SetHosts, { platform, stages }: Plan): SetHosts {
-  const stage = stages.find((one) => isByTemplate(platform, one));
+function withResize(hosts: SetHosts, plan: Plan): SetHosts {
+  const stage = resizeIn(plan);
   if (stage === undefined) return hosts;
   const { from, ensemble: to } = stage;
   return {

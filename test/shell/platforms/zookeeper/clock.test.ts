@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Ensemble } from '../../../../src/model/ensemble.js';
 import type { Stage } from '../../../../src/planner/plan.js';
+import { workOf } from '../../../../src/planner/work/stage-work.js';
 import { zookeeperPlatform } from '../../../../src/platforms/zookeeper/platform.js';
 import { localTransport } from '../../../../src/remote/local.js';
 import { readRestartState } from '../../../../src/engine/observe/restart-state.js';
@@ -64,6 +65,7 @@ test('a new member whose clock was set back by an hour at its start counts as st
     const hosts = await Promise.all(addresses.map((address) => platform.observeHost(address, never)));
     const context = {
       stage,
+      work: workOf(stage),
       family: '3.4.6',
       stamp: 'run/1',
       openHosts: ['10.0.0.3'],
