@@ -18,6 +18,25 @@ test('a plan passes with its own version and all later ones, and with no earlier
   expectOldestVersion(planFrom(moveRequest([1], { faults: 0, restartFirst: ['zk3'] })));
 });
 
+function expectAccepted(plan: Plan): void {
+  const read = planSchema.parse(JSON.parse(JSON.stringify(plan)));
+  expect(read).toEqual(plan);
+  expectOldestVersion(read);
+}
+
+test('each plan that we write is accepted', () => {
+  fc.assert(fc.property(anyPlan, expectAccepted), { numRuns: 80 });
+});
+
+test.each([
+  ['3.9.3', [1]],
+  ['3.4.14', [1, 2, 3]],
+])('the rebuild of an observer with --reconfig is accepted on %s with the members %j', (zookeeper, ids) => {
+  const current = ids.map((id) => ({ id, address: `zk${id}` }));
+  const rebuild = { observers: [{ id: 9, address: 'zk9' }], change: edits({ rebuild: ['zk9'] }) };
+  expectAccepted(planFrom({ ...zookeeperRequest, ...rebuild, zookeeper, current, reconfigure: true }));
+});
+
 test.each<[string, Change, number]>([
   ['kubernetes', { kind: 'restart', members: [], work: {} }, 7],
   ['kubernetes', edits({ rebuild: ['zk-1'] }), 7],

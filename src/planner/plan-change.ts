@@ -185,8 +185,10 @@ const maxRoutes = 8;
  * The stages with these consents. Otherwise the first transition without a schedule, or null without a route.
  */
 function attempt(request: PlanRequest, goal: Goal, consents: Consents): BuiltStages | null {
-  const { observers = [], reconfigure = false } = request;
+  const { observers = [] } = request;
   const setting = { ...settingOf(request), consents };
+  // The rebuild of an observer changes no list, so `reconfigureObstacles` lets it pass on every version.
+  const reconfigure = request.reconfigure === true && setting.family === '3.5.4';
   const built = voterStages(request, goal, setting);
   return built === null ? null : withObservers(built, observers, goal, { ...setting, reconfigure });
 }

@@ -164,11 +164,12 @@ function* stageFaults({ consents, idPolicy, halfDone }: Plan, stage: Stage): Ite
 }
 
 function* reconfigureFaults({ zookeeper }: Plan, stage: Stage): Iterable<string> {
-  const { number, from, ensemble, fullStop } = stage;
+  const { number, from, ensemble, fullStop, observers } = stage;
   if (familyOf(zookeeper) !== '3.5.4')
     yield `Stage ${number} uses reconfiguration, which ZooKeeper ${zookeeper} does not support.`;
   if (fullStop) yield `Stage ${number} stops every server, so no server can change the list.`;
-  if (Math.min(from.length, ensemble.length) < 2)
+  const keepsList = observers && sameEnsemble(observers.from, observers.to) && sameEnsemble(from, ensemble);
+  if (keepsList !== true && Math.min(from.length, ensemble.length) < 2)
     yield `Stage ${number} changes the list of a single server by reconfiguration.`;
 }
 

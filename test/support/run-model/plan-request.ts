@@ -50,7 +50,7 @@ export function upgradeRequest(from: string, to: string): PlanRequest {
   };
 }
 
-const machine = (host: string, id: number) => ({
+export const machine = (host: string, id: number) => ({
   host,
   address: `10.0.0.${id}`,
   keyName: host,
