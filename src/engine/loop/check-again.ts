@@ -76,12 +76,25 @@ export async function defectBeforeStep(
   run: Run,
   { stage, memory }: Pick<StageLoop, 'stage' | 'memory'>,
   step: PlannedStep,
-  { gate, stageState }: ProvedRound,
+  { gate, stageState, remaining }: ProvedRound,
 ): Promise<Failure | 'read-again' | null> {
   const { log, platform, signal } = run;
   const state = log.state();
-  const relied = reliedOnBy(stage, step, servingOf(gate.services));
-  const members = [...relied.restarts, ...relied.votes];
+  // During a planned outage no step is checked. So the step that begins it answers for all up to the next leader.
+  const ahead = [step, ...remaining.slice(1)];
+  const untilLeader = ahead.slice(
+    0,
+    Math.max(
+      0,
+      ahead.findIndex(({ serving }) => serving.length > 0),
+    ) + 1,
+  );
+  const reliances = untilLeader.map((one) => reliedOnBy(stage, one, servingOf(gate.services)));
+  const relied = {
+    restarts: reliances.flatMap(({ restarts }) => restarts),
+    votes: reliances.flatMap(({ votes }) => votes),
+  };
+  const members = [...new Set([...relied.restarts, ...relied.votes])];
   if (members.length === 0 || isRollback(state) || stageState.leader === null) return null;
   const request = { members, settings: newSettingsOf(stage), passingLists: [stage.from, stage.ensemble] };
   const { checks, verdicts } = await platform.examine(
