@@ -48,13 +48,13 @@ export function withReachabilityMonitor<T>(
       }
     };
     const signalFor = (host: string, port: number): AbortSignal => {
-      if (signal.aborted || reasons.has(host)) return AbortSignal.abort();
+      if (signal.aborted || reasons.has(host)) return AbortSignal.abort(signal.reason);
       const known = watched.get(`${host} ${port}`);
       if (known !== undefined) return known.signal;
       const own = new AbortController();
       setMaxListeners(0, own.signal);
       watched.set(`${host} ${port}`, own);
-      signal.addEventListener('abort', () => own.abort(), { once: true });
+      signal.addEventListener('abort', () => own.abort(signal.reason), { once: true });
       // It rejects only at the end of the work.
       watch(host, port, own).catch(() => undefined);
       return own.signal;

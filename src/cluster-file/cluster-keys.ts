@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { type AddressKind, parseAddress } from '../model/address.js';
 import { hostFaultWords } from './plain-hosts.js';
+import { parseDuration } from '../model/typed-duration.js';
 
 export const clusterName = z
   .string()
@@ -46,6 +47,19 @@ export const sshSchema = z
 export interface HostAccess {
   readonly transport: 'local' | 'ssh';
   readonly ssh?: z.infer<typeof sshSchema> | undefined;
+}
+
+const timeoutRule = 'must be a time from 1s to 1h, with its unit, such as 60s or 2m';
+
+/** The key `commandTimeout`. It stays a text, because a run writes the file again. */
+export const commandTimeoutSchema = z.string({ error: timeoutRule }).refine((commandTimeout) => {
+  const ms = commandTimeoutOf({ commandTimeout });
+  return ms >= 1000 && ms <= 3_600_000;
+}, timeoutRule);
+
+/** In ms; 0 without the key. */
+export function commandTimeoutOf(file: { readonly commandTimeout?: string | undefined }): number {
+  return parseDuration(file.commandTimeout ?? '') ?? 0;
 }
 
 /** The key `notify`: a shell command that reads a JSON document, and a URL that receives it. */

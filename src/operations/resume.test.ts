@@ -12,6 +12,7 @@ import { renderClusterFile } from '../platforms/zookeeper/cluster-file/cluster-f
 import * as rehearsalLab from './rehearsal/rehearsal-lab.js';
 import { resume, rollback } from './resume.js';
 import * as driving from './run/drive-run.js';
+import { commandLimitMs } from '../time/pace.js';
 
 const trials = trialsFolder();
 const replacement = () => exampleTrial(trials, 'one of three replaced', '3.8.0');
@@ -27,7 +28,7 @@ function stored({ folder }: Trial) {
   return { home: dirname(dirname(folder.path)), run: folder.run };
 }
 
-async function pausedRehearsal(): Promise<Trial> {
+async function pausedRehearsal(named: { clusterFile?: string } = {}): Promise<Trial> {
   const trial = await replacement();
   const [ports, run] = trial.session();
   const end = await startRun(
@@ -36,7 +37,7 @@ async function pausedRehearsal(): Promise<Trial> {
       options: { backup: true, ignore: [], load, notify: [] },
       pauseRequested: () => done(trial).length > 0,
     },
-    { ...run, purpose: 'rehearsal' },
+    { ...run, ...named, purpose: 'rehearsal' },
   );
   expect(end).toMatchObject({ kind: 'paused' });
   return trial;
@@ -54,6 +55,21 @@ test('a resumed rehearsal owns its lab, has the same clients, and removes the la
   expect(own).toHaveBeenCalledWith(lab);
   expect(remove).toHaveBeenCalledWith(expect.anything(), lab);
   expectEnd(trial);
+});
+
+test('a resumed run has the commandTimeout that its cluster file has got since', async () => {
+  const clusterFile = join(stored(await pausedRehearsal()).home, 'succession.yaml');
+  const trial = await pausedRehearsal({ clusterFile });
+  writeFileSync(clusterFile, renderClusterFile({ ...fakePlatform().cluster, commandTimeout: '2m' }));
+  vi.spyOn(daemonClient, 'ownLab').mockResolvedValue({ release: () => undefined });
+  vi.spyOn(rehearsalLab, 'removeLab').mockResolvedValue();
+  let limitMs = 0;
+  vi.spyOn(driving, 'driveRun').mockImplementation((...[, , work]) => {
+    limitMs = commandLimitMs(10_000);
+    return work(trial.session()[0]);
+  });
+  await resume(stored(trial));
+  expect(limitMs).toBe(120_000);
 });
 
 test('a rollback first stops the new member that never serves, and can be repeated', async () => {

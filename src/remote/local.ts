@@ -1,5 +1,5 @@
 import { leaveLogin } from './leave-login.js';
-import { runProgram } from './run-program.js';
+import { runRemote } from './run-program.js';
 import { shellScript } from './shell-file.js';
 import type { Transport } from './transport.js';
 
@@ -14,7 +14,7 @@ const script = shellScript(
 export function localTransport(): Transport {
   return {
     run: (_host, command, options) =>
-      runProgram({
+      runRemote({
         ...options,
         program: '/bin/sh',
         args: ['-c', script],

@@ -1,6 +1,14 @@
 import { spawn } from 'node:child_process';
 import { StringDecoder } from 'node:string_decoder';
-import { type CommandOptions, type CommandResult, type UnknownCause, withinLimit } from './transport.js';
+import {
+  type CommandOptions,
+  type CommandResult,
+  type UnknownCause,
+  withinLimit,
+  limitLeft,
+} from './transport.js';
+import { commandLimitMs, timeAnswer } from '../time/pace.js';
+import { abortWord, startTimer } from '../time/limit.js';
 
 /** A program that prints more is killed, unless its caller has set `maxBytes`. */
 export const usualMaxBytes: number = 16 * 1024 * 1024;
@@ -16,13 +24,26 @@ export interface ProgramRun extends CommandOptions {
 /** How the program ended, with all its output. */
 export type ProgramEnd = CommandResult & { readonly stdout: string; readonly stderr: string };
 
+/** {@link runProgram} for a program that waits for a host or an API server. Its limits follow their speed. */
+export function runRemote(run: ProgramRun): Promise<ProgramEnd> {
+  const answered = timeAnswer();
+  const onStart = (): void => {
+    answered();
+    run.onStart?.();
+  };
+  return runProgram({ ...run, onStart }, commandLimitMs);
+}
+
 /**
  * Runs the program in its own process group, which a timeout kills as a whole. So Ctrl-C in the terminal does not reach it. A
  * daemon in another session survives. Never throws.
  */
-export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
-  const { program, signal, timeoutMs, heldBack, silenceMs, onLine, maxBytes = usualMaxBytes } = run;
-  if (signal.aborted) return Promise.resolve(unknown('stopped before it was run', 'stopped'));
+export function runProgram(
+  run: ProgramRun,
+  raise = (limitMs: number): number => limitMs,
+): Promise<ProgramEnd> {
+  const { program, signal, heldBack, silenceMs, onLine, maxBytes = usualMaxBytes } = run;
+  if (signal.aborted) return Promise.resolve(unknown(`${abortWord(signal)} before it was run`, 'stopped'));
   return new Promise((resolve) => {
     // `onStart` must precede the command. Without `heldBack`, the command can run before `spawn` returns.
     if (heldBack === undefined) run.onStart?.();
@@ -49,7 +70,7 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
       }
     };
     const settle = (end: ProgramEnd): void => {
-      clearTimeout(timer);
+      cancelTimer();
       clearTimeout(silence);
       signal.removeEventListener('abort', onAbort);
       resolve(end);
@@ -61,11 +82,15 @@ export function runProgram(run: ProgramRun): Promise<ProgramEnd> {
       child.stderr.destroy();
       settle({ ...unknown(reason, cause), ...printed() });
     };
-    const onAbort = (): void => giveUp('stopped while it ran', 'stopped');
-    const timer = setTimeout(() => giveUp(`no answer ${withinLimit(run)}`, 'timeout'), timeoutMs);
+    const onAbort = (): void => giveUp(`${abortWord(signal)} while it ran`, 'stopped');
+    const cancelTimer = startTimer(limitLeft(run, raise), () =>
+      giveUp(`no answer ${withinLimit(run, raise)}`, 'timeout'),
+    );
     signal.addEventListener('abort', onAbort, { once: true });
     const allowSilence = (ms: number | undefined): NodeJS.Timeout | undefined =>
-      ms === undefined ? undefined : setTimeout(() => giveUp(`no output for ${ms} ms`, 'timeout'), ms);
+      ms === undefined
+        ? undefined
+        : setTimeout(() => giveUp(`no output for ${raise(ms)} ms`, 'timeout'), raise(ms));
     let silence = allowSilence(heldBack?.limitMs);
     const start = (): void => {
       isInputHeldBack = false;

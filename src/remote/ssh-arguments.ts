@@ -1,6 +1,7 @@
 // The arguments of `ssh`: settings of the cluster file and fixed ones. All others come from the operator's `ssh_config`.
 
 import type { Destination } from './tunnels.js';
+import { chosenLimitMs } from '../time/pace.js';
 
 /** How to reach hosts. The operator's `ssh_config` decides what is absent here. */
 export interface SshSettings {
@@ -130,7 +131,7 @@ function settingsArguments({ configFile, user, port, fixed }: SshSettings): read
       BatchMode: 'yes',
       StrictHostKeyChecking: 'yes',
       UpdateHostKeys: 'no',
-      ConnectTimeout: connectTimeoutSeconds,
+      ConnectTimeout: Math.ceil(chosenLimitMs(connectTimeoutSeconds * 1000) / 1000),
       ConnectionAttempts: 1,
       // Detects a dead connection within 20 s.
       ServerAliveInterval: 5,

@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline';
 import { withoutSecrets } from './run-program.js';
 import { commandArguments, sshEnvironment, type SshSettings } from './ssh-arguments.js';
 import type { TunnelBreak } from './tunnels.js';
+import { commandLimitMs } from '../time/pace.js';
 
 const everyMs = 150;
 /**
@@ -85,7 +86,7 @@ export class Echo {
   }
 
   #limitMs(): number {
-    return this.#fastestMs === Infinity ? firstLateMs : this.#fastestMs + lateMs;
+    return this.#fastestMs === Infinity ? commandLimitMs(firstLateMs) : this.#fastestMs + lateMs;
   }
 
   #beginBreak(): void {

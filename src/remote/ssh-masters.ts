@@ -5,7 +5,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { quote } from './quote.js';
-import { runProgram } from './run-program.js';
+import { runRemote } from './run-program.js';
 import {
   commandArguments,
   controlArguments,
@@ -15,6 +15,7 @@ import {
   type SshSettings,
 } from './ssh-arguments.js';
 import { explainSshFailure, isClosedAtOnce, nameFailure, type SshFailure } from './ssh-outcome.js';
+import { timeAnswer } from '../time/pace.js';
 
 /** The control socket of an open connection, or why there is none. */
 export type Master = { readonly kind: 'open'; readonly socket: string } | SshFailure;
@@ -49,8 +50,8 @@ export function sshMasters(settings: SshSettings): SshMasters {
     openings.set(host, fresh);
     return fresh;
   };
-  const control = (host: string, order: 'check' | 'exit'): ReturnType<typeof runProgram> =>
-    runProgram({
+  const control = (host: string, order: 'check' | 'exit'): ReturnType<typeof runRemote> =>
+    runRemote({
       program: 'ssh',
       args: controlArguments(settings, host, socketOf(host), order),
       environment: sshEnvironment(),
@@ -111,14 +112,18 @@ async function connect(
   await rm(log, { force: true });
   // Older versions of `ssh` keep their outputs open in the background, so a pipe would never end.
   const command = `exec ${quote('ssh', ...masterArguments(settings, host, socket, log))} >/dev/null 2>${quote(errors)}`;
-  const end = await runProgram({
+  const answered = timeAnswer();
+  const end = await runRemote({
     program: '/bin/sh',
     args: ['-c', command],
     environment: sshEnvironment(),
     timeoutMs: loginLimitMs,
     signal,
   });
-  if (end.kind === 'exited' && end.status === 0) return { kind: 'open', socket };
+  if (end.kind === 'exited' && end.status === 0) {
+    answered();
+    return { kind: 'open', socket };
+  }
   if (signal.aborted) return { kind: 'unknown', reason: 'stopped while connecting', cause: 'stopped' };
   const [own, others] = await Promise.all([readOr(log, ''), readOr(errors, end.stderr)]);
   if (end.kind === 'unknown') return explainSshFailure(host, settings.port, `timed out\n${own}`);
@@ -134,7 +139,7 @@ async function proxyMessages(
   host: string,
   signal: AbortSignal,
 ): Promise<string | null> {
-  const end = await runProgram({
+  const end = await runRemote({
     program: 'ssh',
     args: commandArguments(settings, host, null, 'true'),
     environment: sshEnvironment(),

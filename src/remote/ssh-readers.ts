@@ -6,12 +6,13 @@
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { Socket } from 'node:net';
-import { inTime } from '../time/limit.js';
+import { inTime, abortWord } from '../time/limit.js';
 import { base64 } from './quote.js';
 import { usualMaxBytes, withoutSecrets } from './run-program.js';
 import { commandArguments, sshEnvironment, type SshSettings } from './ssh-arguments.js';
 import { readerCommand, unwrapOutputs } from './ssh-command.js';
-import { type CommandOptions, type CommandResult, withinLimit } from './transport.js';
+import { type CommandOptions, type CommandResult, withinLimit, limitLeft } from './transport.js';
+import { timeAnswer } from '../time/pace.js';
 
 /** A shell with root rights does not stay open while a run waits for a person. */
 const idleLimitMs = 30_000;
@@ -85,12 +86,13 @@ class ReadingShell {
   }
 
   async read(command: string, options: CommandOptions): Promise<CommandResult | null> {
-    const { timeoutMs, signal } = options;
+    const { signal } = options;
     if (this.#check !== null) return null;
     clearTimeout(this.#idleTimer);
     const [word, encoded] = [randomWord(), base64(command)];
     this.#printed = { stdout: '', stderr: '' };
     let isSent = false;
+    const answered = timeAnswer();
     const answer = new Promise<CommandResult | null>((resolve) => {
       this.#check = () => {
         const { stdout, stderr } = this.#printed;
@@ -98,6 +100,7 @@ class ReadingShell {
         this.#hasStarted ||= stdout.includes(`${this.#mark}\n`);
         if (this.#hasStarted && !isSent) {
           isSent = true;
+          answered();
           this.#child.stdin.write(`${this.#mark} ${word} ${encoded.length}\n${encoded}\n`);
         }
         const end = stdout.lastIndexOf(`${word} end\n`);
@@ -107,11 +110,16 @@ class ReadingShell {
       };
       this.#check();
     });
-    const result = await inTime(answer, { limitMs: timeoutMs, stop: signal }, (cause): CommandResult => {
-      this.end();
-      const reason = cause === 'stopped' ? 'stopped while it ran' : `no answer ${withinLimit(options)}`;
-      return { kind: 'unknown', reason, cause };
-    });
+    const result = await inTime(
+      answer,
+      { limitMs: limitLeft(options), stop: signal },
+      (cause): CommandResult => {
+        this.end();
+        const reason =
+          cause === 'stopped' ? `${abortWord(signal)} while it ran` : `no answer ${withinLimit(options)}`;
+        return { kind: 'unknown', reason, cause };
+      },
+    );
     this.#check = null;
     this.#idleTimer = setTimeout(() => this.end(), idleLimitMs).unref();
     return result;

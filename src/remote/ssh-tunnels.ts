@@ -6,7 +6,7 @@ import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { connect } from 'node:net';
 import { Duplex, type Readable, type Writable } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
-import { runProgram, withoutSecrets } from './run-program.js';
+import { runRemote, withoutSecrets } from './run-program.js';
 import { forwardArguments, sshEnvironment, type SshSettings, stdioArguments } from './ssh-arguments.js';
 import { Echo } from './ssh-echo.js';
 import { logOf, type SshMasters } from './ssh-masters.js';
@@ -62,7 +62,7 @@ export function sshTunnels(settings: SshSettings, masters: SshMasters): Tunnels 
   const forward = async (via: string, socket: string, to: Destination): Promise<string | TunnelFailure> => {
     forwardCount += 1;
     const path = `${socket}.f${forwardCount}`;
-    const end = await runProgram({
+    const end = await runRemote({
       program: 'ssh',
       args: forwardArguments(via, socket, path, to),
       environment: sshEnvironment(),

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { inTime } from '../time/limit.js';
+import { inTime, abortWord } from '../time/limit.js';
 import { pause } from './pause.js';
-import { runProgram } from './run-program.js';
+import { runRemote } from './run-program.js';
 import { commandArguments, loginLimitMs, sshEnvironment, type SshSettings } from './ssh-arguments.js';
 import { wrapForOptions, unwrapOutputs } from './ssh-command.js';
 import { sshMasters } from './ssh-masters.js';
@@ -16,14 +16,23 @@ import {
 import { sshReaders } from './ssh-readers.js';
 import { sshTunnels } from './ssh-tunnels.js';
 import { sudoLines } from './sudo-password.js';
-import { type CommandOptions, type CommandResult, type Transport, withinLimit } from './transport.js';
+import {
+  type CommandOptions,
+  type CommandResult,
+  type Transport,
+  withinLimit,
+  limitLeft,
+} from './transport.js';
+import { commandLimitMs } from '../time/pace.js';
 
 /** `no-connection`: the open connection had died, and nothing was run. */
 type Attempt = CommandResult | { readonly kind: 'no-connection'; readonly stderr: string };
 
 type SendOptions = CommandOptions & { readonly environment: NodeJS.ProcessEnv };
 
-const stopped: SshFailure = { kind: 'unknown', reason: 'stopped before it was run', cause: 'stopped' };
+function stopped(signal: AbortSignal): SshFailure {
+  return { kind: 'unknown', reason: `${abortWord(signal)} before it was run`, cause: 'stopped' };
+}
 
 /**
  * Runs commands with the `ssh` of this machine, so the operator's `ssh_config`, agent, jump hosts and `known_hosts` apply.
@@ -44,15 +53,11 @@ export function sshTransport(settings: SshSettings): Transport {
   const environment = sshEnvironment();
 
   const run = async (host: string, command: string, options: CommandOptions): Promise<CommandResult> => {
-    if (options.signal.aborted) return stopped;
+    if (options.signal.aborted) return stopped(options.signal);
     const badName = nameFailure(host);
     if (badName !== null) return badName;
-    const until = performance.now() + options.timeoutMs;
-    const left = (): CommandOptions => ({
-      wholeMs: options.timeoutMs,
-      ...options,
-      timeoutMs: Math.max(1, until - performance.now()),
-    });
+    const askedAtMs = performance.now();
+    const left = (): CommandOptions => ({ ...options, spentMs: performance.now() - askedAtMs });
     const attempt = async (socket: string | null, onStart = options.onStart): Promise<Attempt> => {
       const sending = (): SendOptions => ({ ...left(), environment, ...(onStart && { onStart }) });
       const line = await whileConnecting(sudoLineFor(host, socket), left());
@@ -108,16 +113,15 @@ const sessionPollMs = 200;
  * sshd allows 10 sessions in one connection (`MaxSessions`), and the checks before a run can have more commands for one host
  * at once. A refused command has run nothing, so it is sent again until another command has ended.
  */
-async function inFreeSession(
-  attempt: () => Promise<Attempt>,
-  { timeoutMs, signal }: CommandOptions,
-): Promise<Attempt> {
-  const lastAttemptAt = performance.now() + Math.min(sessionWaitMs, timeoutMs / 2);
+async function inFreeSession(attempt: () => Promise<Attempt>, options: CommandOptions): Promise<Attempt> {
+  const { signal } = options;
+  const askedAtMs = performance.now();
   for (;;) {
     const result = await attempt();
-    if (!isSessionRefused(result) || performance.now() >= lastAttemptAt) return result;
+    const waitMs = Math.min(commandLimitMs(sessionWaitMs), limitLeft(options)() / 2);
+    if (!isSessionRefused(result) || performance.now() - askedAtMs >= waitMs) return result;
     await pause(sessionPollMs, signal);
-    if (signal.aborted) return stopped;
+    if (signal.aborted) return stopped(signal);
   }
 }
 
@@ -156,7 +160,7 @@ async function send(
 ): Promise<Attempt> {
   const mark = `succession-${randomBytes(8).toString('hex')}`;
   const wrapped = wrapForOptions(settings.sudo, mark, command, options);
-  const end = await runProgram({
+  const end = await runRemote({
     ...options,
     program: 'ssh',
     args: commandArguments(settings, host, socket, wrapped.command),
@@ -192,10 +196,10 @@ function refused(settings: SshSettings, host: string, status: number, output: st
 
 /** The value of a step that precedes the command, or an unknown outcome on a timeout or a stop. */
 function whileConnecting<Value>(work: Promise<Value>, options: CommandOptions): Promise<Value | SshFailure> {
-  const { timeoutMs: limitMs, signal: stop } = options;
-  return inTime(work, { limitMs, stop }, (cause): SshFailure =>
+  const { signal: stop } = options;
+  return inTime(work, { limitMs: limitLeft(options), stop }, (cause): SshFailure =>
     cause === 'stopped'
-      ? stopped
+      ? stopped(stop)
       : { kind: 'unknown', reason: `no connection ${withinLimit(options)}`, cause },
   );
 }

@@ -1,9 +1,10 @@
 // The password line for `sudo` on each host. A wrong password is tried once, never again.
 
-import { runProgram } from './run-program.js';
+import { runRemote } from './run-program.js';
 import { commandArguments, sshEnvironment, type SshSettings } from './ssh-arguments.js';
 import { sudoWithPassword } from './ssh-command.js';
 import { lastLines, type SshFailure, sudoRefusal } from './ssh-outcome.js';
+import { timeAnswer } from '../time/pace.js';
 
 /** The first line of a command's input; empty if `sudo` needs no password. */
 export type SudoLine =
@@ -34,7 +35,8 @@ export function sudoLines(settings: SshSettings): (host: string, socket: string 
 async function checkPassword(settings: SshSettings, host: string, socket: string | null): Promise<SudoLine> {
   const text = await passwordOf(settings);
   if (typeof text !== 'string') return text;
-  const end = await runProgram({
+  const answered = timeAnswer();
+  const end = await runRemote({
     program: 'ssh',
     args: commandArguments(settings, host, socket, `exec ${sudoWithPassword} -- true`),
     environment: sshEnvironment(),
@@ -43,7 +45,10 @@ async function checkPassword(settings: SshSettings, host: string, socket: string
     signal: new AbortController().signal,
   });
   if (end.kind === 'unknown') return { kind: 'unknown', reason: `sudo on ${host}: ${end.reason}` };
-  if (end.status === 0) return { kind: 'line', text };
+  if (end.status === 0) {
+    answered();
+    return { kind: 'line', text };
+  }
   if (end.status === 255) return { kind: 'no-connection', stderr: end.stderr };
   const reason =
     `sudo on ${host} refused the password: correct the file of ssh.sudoPasswordFile or --sudo-password-file ` +

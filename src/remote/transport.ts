@@ -2,6 +2,7 @@
 
 import type { Readable, Writable } from 'node:stream';
 import type { Tunnels } from './tunnels.js';
+import { commandLimitMs } from '../time/pace.js';
 
 /**
  * Why the outcome of a command is unknown. `sudo`: the host refused root rights. `lost`: the connection broke after the
@@ -22,10 +23,10 @@ export interface CommandOptions {
   readonly input?: Readable;
   /** Gets the standard output instead of the result, for data of any size. The caller ends this stream. */
   readonly output?: Writable;
-  /** ms after which the outcome is `unknown`. */
+  /** ms after which the outcome is `unknown`, on a quick host. The transport raises it: see src/time/pace.ts. */
   readonly timeoutMs: number;
-  /** If `timeoutMs` is only what is left of a longer limit: that limit, which the reason of a timeout names. */
-  readonly wholeMs?: number;
+  /** The part of the limit that is used up, as by the login. */
+  readonly spentMs?: number;
   readonly signal: AbortSignal;
   /** Whether the command gets a connection of its own, which ends with it. For hosts of which there can be thousands. */
   readonly isSingle?: boolean;
@@ -45,8 +46,19 @@ export interface CommandOptions {
 }
 
 /** Such as `within 20000 ms`. */
-export function withinLimit({ timeoutMs, wholeMs = timeoutMs }: CommandOptions): string {
-  return `within ${Math.round(wholeMs)} ms`;
+export function withinLimit(
+  { timeoutMs }: CommandOptions,
+  raise: typeof commandLimitMs = commandLimitMs,
+): string {
+  return `within ${Math.round(raise(timeoutMs))} ms`;
+}
+
+/** What is left of the limit of a command. */
+export function limitLeft(
+  { timeoutMs, spentMs = 0 }: CommandOptions,
+  raise: typeof commandLimitMs = commandLimitMs,
+): () => number {
+  return () => Math.max(1, raise(timeoutMs) - spentMs);
 }
 
 /** How commands reach hosts. */

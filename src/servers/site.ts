@@ -23,6 +23,9 @@ export interface ContainerName {
   readonly mounts?: readonly string[] | undefined;
 }
 
+/** Stands for each path of a member whose files discovery has not found. Such a host is not read. */
+export const notFoundPath = '/not-found';
+
 /** Templates, as the keys `paths` and `commands` of a cluster file have them. Absent: no server has shown them. */
 interface ServerTemplates {
   readonly paths?:
@@ -75,7 +78,12 @@ export interface ServerView {
   /** Null: unknown. */
   readonly workingDirectory: string | null;
   readonly container: ContainerName | null;
-  readonly commands: { readonly running: string; readonly enabled: string };
+  readonly commands: {
+    readonly running: string;
+    readonly enabled: string;
+    /** Why discovery has not found its service, and what helps. */
+    readonly unknown?: { readonly reason: string; readonly remedy: string } | undefined;
+  };
   readonly ports: Ports;
 }
 
@@ -97,6 +105,7 @@ export function serverView(site: Site, address: Address): ServerView | undefined
     commands: {
       running: fillTemplate(place, commands.running),
       enabled: fillTemplate(place, commands.enabled),
+      unknown: commands.unknown,
     },
     ports: portsOf(site, host),
   };

@@ -3,6 +3,36 @@ import { setMaxListeners } from 'node:events';
 /** Above this many ms `setTimeout` fires at once (Node's documentation of timers). */
 const longestTimerMs = 2 ** 31 - 1;
 
+/** A time in ms. A function is asked again when its time is over, so the limit can grow meanwhile. */
+export type LimitMs = number | (() => number);
+
+/** Calls `onTime` with the limit when that is over. The result cancels the timer. */
+export function startTimer(
+  limit: LimitMs,
+  onTime: (limitMs: number) => void,
+  { keepsAlive = true } = {},
+): () => void {
+  const limitNow = (): number => Math.min(typeof limit === 'number' ? limit : limit(), longestTimerMs);
+  let timer: NodeJS.Timeout;
+  const wait = (fromMs: number): void => {
+    const untilMs = limitNow();
+    timer = setTimeout(() => (limitNow() > untilMs ? wait(untilMs) : onTime(untilMs)), untilMs - fromMs);
+    if (!keepsAlive) timer.unref();
+  };
+  wait(0);
+  return () => clearTimeout(timer);
+}
+
+/** The reason of a signal that a time limit aborts. */
+export function timeIsOver(limitMs: number): DOMException {
+  return new DOMException(`no end within ${limitMs} ms`, 'TimeoutError');
+}
+
+/** Why `signal` has ended some work: a time limit around that work, or else a stop. */
+export function abortWord({ reason }: AbortSignal): 'timed out' | 'stopped' {
+  return reason instanceof DOMException && reason.name === 'TimeoutError' ? 'timed out' : 'stopped';
+}
+
 /** The end of one piece of work. */
 export interface Limit {
   /** Aborts when the time is over, when the caller stops the work, or after `abort`. Any number can listen to it. */
@@ -17,7 +47,7 @@ export interface Limit {
 
 /** What ends the work. Without `limitMs` there is no time limit. */
 export interface LimitOptions {
-  readonly limitMs?: number;
+  readonly limitMs?: LimitMs;
   /** The caller's own signal, such as an operator's Ctrl-C. */
   readonly stop?: AbortSignal | undefined;
 }
@@ -40,11 +70,11 @@ export async function withLimit<T>(
   });
   let timedOut = false;
   const onStop = (): void => controller.abort(stop?.reason);
-  const onTime = (): void => {
+  const onTime = (afterMs: number): void => {
     timedOut = !signal.aborted;
-    controller.abort(new DOMException(`no end within ${limitMs} ms`, 'TimeoutError'));
+    controller.abort(timeIsOver(afterMs));
   };
-  const timer = limitMs === undefined ? undefined : setTimeout(onTime, Math.min(limitMs, longestTimerMs));
+  const cancel = limitMs === undefined ? undefined : startTimer(limitMs, onTime);
   if (stop !== undefined) {
     // Many limits share a run's signal. Each removes its listener, so Node's warning about a leak would be false.
     setMaxListeners(0, stop);
@@ -54,7 +84,7 @@ export async function withLimit<T>(
   try {
     return await work({ signal, ended, timedOut: () => timedOut, abort: () => controller.abort() });
   } finally {
-    clearTimeout(timer);
+    cancel?.();
     stop?.removeEventListener('abort', onStop);
   }
 }

@@ -16,7 +16,7 @@ import {
 import { parseGivenFile, placeIn } from '../../platforms/zookeeper/cluster-file/given-file.js';
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
-import { readServers } from '../../platforms/zookeeper/discover/read-servers.js';
+import { readServers } from '../../servers/discover/read-servers.js';
 import { openQuestions, starterText } from '../../platforms/zookeeper/discover/starter-text.js';
 import type { Transport } from '../../remote/transport.js';
 import { deadline } from '../../operations/cluster/cluster.js';
@@ -165,7 +165,11 @@ async function sshAccess(
   const accessWith = (sudo: SudoAccess): Access => ({ transport: 'ssh', ssh: { configFile, user, ...sudo } });
   const given = givenSudo(options);
   if (given !== null) return { access: accessWith(given), notes: [] };
-  const answer = await readServers({ transport: transportOf(accessWith({ sudo: 'none' })), signal }, first);
+  const answer = await readServers(
+    { transport: transportOf(accessWith({ sudo: 'none' })), signal },
+    first,
+    [],
+  );
   const sudo = answer.kind === 'read' ? answer.sudo : 'no';
   return {
     access: accessWith({ sudo: sudo === 'yes' ? 'passwordless' : 'none' }),

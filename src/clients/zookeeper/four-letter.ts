@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { type LoadAccess, loadAccess } from './access.js';
 import type { Link, NoLink } from '../connector.js';
 import { explainTls, type SecureClient, withTls } from '../socket.js';
+import { abortWord } from '../../time/limit.js';
 
 /** The read-only commands. */
 export type FourLetterWord =
@@ -72,7 +73,11 @@ function exchange(
       resolve(answer);
     };
     const answered = (): void => settle({ kind: 'answered', text: text.read() });
-    const abort = (): void => settle({ kind: 'silent', reason: 'stopped' });
+    const abort = (): void =>
+      settle({
+        kind: 'silent',
+        reason: options.signal === undefined ? 'stopped' : abortWord(options.signal),
+      });
     const limit = setTimeout(() => {
       const what = isReady ? 'connected, but no answer' : 'no TLS handshake';
       settle({ kind: 'silent', reason: `${what} within ${options.timeoutMs} ms` });

@@ -69,6 +69,10 @@ export interface HostObservation {
    * that server beside a member that the stage will rebuild.
    */
   readonly secondServer?: { readonly stamp: string; readonly running: boolean; readonly isComplete: boolean };
+  /** How many connections its quorum port has, if the caller has asked. Each follower and observer of a leader has one. */
+  readonly learners?: number;
+  /** Set with `observerMasterPort`: as an observer, the server connects to a follower and not to the leader. */
+  readonly hasObserverMaster?: true;
   /** Set where a restart replaces the host as a whole. */
   readonly instance?: HostInstance;
   /** Further facts for people, one line each. */
@@ -98,6 +102,8 @@ export interface HostInstance {
 export interface HostQuestions {
   /** Whether a running server starts after a reboot. */
   readonly boot: boolean;
+  /** See {@link HostObservation.learners}. */
+  readonly learners?: true;
 }
 
 /** A host whose files are not known. Unreadable never means empty. */

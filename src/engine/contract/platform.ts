@@ -38,6 +38,8 @@ export interface ActionContext {
   readonly shortcuts?: StepShortcuts | undefined;
   /** The instance that the step has journalled. The action must stop no other one. */
   readonly instance?: string | undefined;
+  /** Whether the member is down by the plan, but no step has stopped it. Its service manager can have started it again. */
+  readonly mayHaveRestarted?: boolean;
   /** Absent outside a run: an action then keeps the files of each disk that it empties. */
   readonly disks?: RunDisks | undefined;
   readonly signal: AbortSignal;

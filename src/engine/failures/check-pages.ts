@@ -176,10 +176,13 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
   'no-answer': {
     meaning:
-      "The client port accepts connections, but gives no usable answer. A run can't observe this member.",
+      "The client port accepts connections, but gives no usable answer. A run can't observe this member. On Kubernetes also: no pod has answered `kubectl exec`.",
     cause: 'Too many connections (`maxClientCnxns`, `maxCnxns`), or a TLS setting that refuses this machine.',
     evidence: 'What the port has answered, twice.',
-    remedy: ['Close connections or raise the limit, or correct `security` in the cluster file.'],
+    remedy: [
+      'Close connections or raise the limit, or correct `security` in the cluster file.',
+      'If `kubectl` is slow, raise `commandTimeout` in the cluster file.',
+    ],
   },
   'unsupported-setting': {
     meaning: "A setting with which a run can't work.",

@@ -17,6 +17,7 @@ import type { WatchEnd } from '../contract/task.js';
 import type { StepAction } from '../journal/events.js';
 import { hasBegun, isRollback, observersBefore, type RunState, stepInFlight } from '../journal/run-state.js';
 import { conditionByPort, servingOf } from '../observe/cluster-snapshot.js';
+import { untouchedDown } from '../observe/idle-members.js';
 import { type ObservePorts, observeStage } from '../observe/observe-stage.js';
 import {
   type ExpectationAt,
@@ -102,6 +103,7 @@ export function waitForStage(
     isRollback(state) && idOf(stageState.to, address) === undefined;
   const seeds = seedsToAwait(state, stageState);
   const idle = (stageState.idle ?? []).map(({ address }) => address);
+  const down = untouchedDown(state);
   const expectationAt: ExpectationAt = (leader, services, waitedMs) => {
     // A running server is not always able to join, for example after it has restarted by itself with the old
     // list. So after the time for a start and an election, the prediction starts from those that do serve.
@@ -113,8 +115,12 @@ export function waitForStage(
     const present = { ...stageState, leader, ...(isLate ? { serving: servingOf(services) } : {}) };
     const needsReturn = leader === null && waitedMs >= (wait.leaderlessMs ?? Infinity);
     const serving = needsReturn ? [] : predict(present).serving.filter((address) => !isGivenUp(address));
+    const expectation = expectationOf(stageState, serving, inFlight, others);
+    // A member in a crash loop opens its port at each start.
+    const crashing = leader === null ? [] : down.filter((address) => services.get(address)?.mode === null);
     return {
-      ...expectationOf(stageState, serving, inFlight, others),
+      ...expectation,
+      stopped: expectation.stopped.filter((address) => !crashing.includes(address)),
       ...seeds,
       startedEmpty,
       ...(wait.elects === true ? { elects: true } : {}),

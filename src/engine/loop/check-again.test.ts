@@ -5,6 +5,7 @@ import { examined } from '../../../test/support/examination.js';
 import { planFrom, zookeeperRequest, edits } from '../../../test/support/run-model/plan-request.js';
 import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
 import { done, expectEnd, trialsFolder } from '../../../test/support/run-model/model-run.js';
+import type { ExamRequest } from '../contract/examination.js';
 import { type MemberFinding, memberFinding } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
 import { startRun } from '../lifecycle/lifecycle.js';
@@ -119,10 +120,11 @@ test.each([
 
 test('a check that a platform has left out does not count as passed', async () => {
   const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
-  const examine: Platform['examine'] = async (asked) => {
-    const { space: _, ...verdicts } = examined(asked).verdicts;
-    return { ...examined(asked), verdicts };
-  };
-  Object.assign(trial.cluster.platform, { examine });
+  Object.assign(trial.cluster.platform, {
+    examine: async (asked: ExamRequest) => {
+      const { space: _, ...verdicts } = examined(asked).verdicts;
+      return { ...examined(asked), verdicts };
+    },
+  });
   expect((await trial.start()).kind).toBe('refused');
 });

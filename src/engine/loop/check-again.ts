@@ -28,7 +28,7 @@ export type MembersChecked =
  */
 export async function checkMembersAgain(run: Run, stage: Stage): Promise<MembersChecked> {
   const { log, platform, signal } = run;
-  const begunMs = run.elapsedMs();
+  let unreadSinceMs: number | undefined;
   const state = log.state();
   const steps = stepsTakenIn(state, stage);
   const hasChangedMember = steps.some(({ step }) => step.kind !== 'seed');
@@ -49,7 +49,7 @@ export async function checkMembersAgain(run: Run, stage: Stage): Promise<Members
     rest,
     { depth: 'quick', clusterFile: state.clusterFile, givenUpDisks: state.options?.givenUpDisks },
     signal,
-    async () => interruptionOf(run) === 'none' && awaitNextReading(run, begunMs),
+    async () => interruptionOf(run) === 'none' && awaitNextReading(run, (unreadSinceMs ??= run.elapsedMs())),
   );
   const { faults } = readiness;
   if (faults.length === 0 || signal.aborted) return { kind: 'ready', withOtherData };

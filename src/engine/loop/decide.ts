@@ -49,7 +49,7 @@ export function decide(situation: Situation): Decision {
       return decideOnStep(situation, round);
     case 'outgoing-member-died':
     case 'copy-outdated':
-    case 'idle-member-joined':
+    case 'down-member-changed':
       return { kind: 'observe-again' };
     case 'data-differ':
       return round.rest.kind === 'proved'

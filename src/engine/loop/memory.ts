@@ -22,6 +22,8 @@ export interface Memory {
   unreadSinceMs: number | null;
   /** How many further faults the last proof tolerated. */
   provedFaults: number | null;
+  /** How many gates have failed only because a member that counts as down has come or gone. */
+  downChanges: number;
   /** The members that have served at a gate before a step. */
   readonly served: Set<Address>;
 }
@@ -34,6 +36,7 @@ export function emptyMemory(): Memory {
     stepBegunMs: null,
     unreadSinceMs: null,
     provedFaults: null,
+    downChanges: 0,
     served: new Set(),
   };
 }

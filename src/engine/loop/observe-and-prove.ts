@@ -18,6 +18,7 @@ import type { LoadedList, StepProof } from '../journal/events.js';
 import { isRollback, type RunState } from '../journal/run-state.js';
 import { wrongVersion } from '../observe/check-versions.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
+import { untouchedDown } from '../observe/idle-members.js';
 import { observeStage } from '../observe/observe-stage.js';
 import { isCopyOutdated } from '../observe/seed-state.js';
 import type { StateReading } from '../observe/stage-reading.js';
@@ -53,8 +54,8 @@ export type Round =
   | { readonly kind: 'outgoing-member-died' }
   /** During the gate, a member with a seed beside it has gained or lost the leadership, which changes its steps. */
   | { readonly kind: 'copy-outdated' }
-  /** A member that counted as down has begun to serve during the gate. */
-  | { readonly kind: 'idle-member-joined' }
+  /** A member that counted as down has begun to serve during the gate, or has failed again. */
+  | { readonly kind: 'down-member-changed' }
   /** Only the data of `host` differ. `rest` is the proof of the stage with `host` starting from an empty disk. */
   | {
       readonly kind: 'data-differ';
@@ -100,13 +101,13 @@ export async function observeAndProve(run: Run, loop: StageLoop): Promise<Round>
   const stableForMs = isDeferred || idleSteps(stageState).length > 0 ? 0 : holdBefore(run, stageState, next);
   const gate = await waitAtGate(run, loop, stageState, next, stableForMs);
   if (gate.kind === 'interrupted') return { kind: 'aborted' };
-  if (gate.kind === 'failed') return explainFailedGate(run, stage, stageState, gate);
+  if (gate.kind === 'failed') return explainFailedGate(run, loop, stageState, gate);
   const failure = wrongVersion(run.log.state(), stage, stageState, gate.services);
   if (failure !== null) return { kind: 'unsafe', failure };
   if (stableForMs > 0) memory.stableEpoch = gate.evidence.epoch;
   if (isDeferred) memory.owedEpoch = gate.evidence.epoch;
   if (isCopyOutdated(stageState, gate.evidence.leader)) return { kind: 'copy-outdated' };
-  if (hasIdleMemberJoined(run, stageState, gate)) return { kind: 'idle-member-joined' };
+  if (hasIdleMemberJoined(run, stageState, gate)) return { kind: 'down-member-changed' };
 
   return proveAfterGate(run, loop, reading, gate);
 }
@@ -220,16 +221,28 @@ function rewriteStep(stageState: StageState, [host]: readonly Address[]): Planne
   return { kind: 'update', host, reason, serving, leader, failureTolerance, elections };
 }
 
-/** Finds out whether the gate has failed in one of the two ways that the run can get over by itself. */
+/** The run stops if members that count as down have come or gone during more gates than this. */
+const maxDownChanges = 5;
+
+/** Finds out whether the gate has failed in one of the ways that the run can get over by itself. */
 async function explainFailedGate(
   run: Run,
-  stage: Stage,
+  { stage, memory }: StageLoop,
   stageState: StageState,
   gate: FailedGate,
 ): Promise<Round> {
   const { failure, about, leader } = gate;
   if (await haveOnlyOutgoingMembersDied(run, stage, stageState, gate))
     return { kind: 'outgoing-member-died' };
+  const down = untouchedDown(run.log.state());
+  const hasChanged =
+    ['member-down', 'unexpected-server'].includes(failure.code) &&
+    about.length > 0 &&
+    about.every((address) => down.includes(address));
+  if (hasChanged && leader !== null && memory.downChanges < maxDownChanges) {
+    memory.downChanges += 1;
+    return { kind: 'down-member-changed' };
+  }
   const host =
     failure.code === 'diverged' ? reseedable(run.log.state(), stage, stageState, about, leader) : null;
   if (host === null) return { kind: 'unsafe', failure };

@@ -9,6 +9,7 @@ import type { RunEvent } from '../journal/events.js';
 import { nextStepId, type RunState } from '../journal/run-state.js';
 import type { LockStanding } from '../lock/held-lock.js';
 import { observeServices, servingOf } from '../observe/cluster-snapshot.js';
+import { untouchedDown } from '../observe/idle-members.js';
 import type { Run } from '../run/run.js';
 import { evidenceOf } from '../tasks/run-tasks.js';
 import { actionFor } from './action-for.js';
@@ -82,6 +83,7 @@ async function performStep(
     ignored: run.ignored,
     shortcuts,
     instance,
+    mayHaveRestarted: round.stageState.leader !== null && untouchedDown(state).includes(step.host),
     disks: runDisks(run, [...memory.served]),
     signal,
     pauseRequested: run.pauseRequested,

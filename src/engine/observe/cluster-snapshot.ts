@@ -51,7 +51,22 @@ export async function takeSnapshot(
         .map((address) => platform.observeHost(address, signal, questions)),
     ),
   ]);
-  return { services, hosts: new Map(hosts.map((host) => [host.address, host])) };
+  const snapshot = { services, hosts: new Map(hosts.map((host) => [host.address, host])) };
+  // Only the leader can tell whether a server follows that runs and gives no answer. Without `mntr`, its host must count.
+  const [leader = ''] = leadersOf(services);
+  const isUnclear = addresses.some((address) => {
+    const condition = conditionIn(snapshot, address);
+    return condition.kind === 'unreachable' && condition.process === 'runs';
+  });
+  if (
+    isUnclear &&
+    services.get(leader)?.syncedFollowers === null &&
+    snapshot.hosts.get(leader)?.kind === 'observed'
+  ) {
+    const counted = await platform.observeHost(leader, signal, { boot: false, ...questions, learners: true });
+    if (counted.kind === 'observed') snapshot.hosts.set(leader, counted);
+  }
+  return snapshot;
 }
 
 /** The condition of a member by its host and its client port. `gone`: the machines that are declared gone. */

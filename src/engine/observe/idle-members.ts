@@ -88,6 +88,15 @@ function downByPlan({ plan, stages }: RunState, snapshot: ClusterSnapshot): read
   );
 }
 
+/**
+ * The members that are down by the plan, and have had no step. A service manager can start such a member again and again, so
+ * one observation does not tell whether it has a process a second later.
+ */
+export function untouchedDown({ plan, stages }: RunState): readonly Address[] {
+  const touched = stages.flatMap(({ steps }) => steps.map(({ step }) => step.host));
+  return plan.down.filter((address) => !plan.gone.includes(address) && !touched.includes(address));
+}
+
 function correctedSinceStep(
   { openHosts, replaced }: StageContext,
   snapshot: ClusterSnapshot,
@@ -146,17 +155,34 @@ export function runningWithoutService(
 ): readonly Address[] {
   const [leader] = leadersOf(snapshot.services);
   if (leader === undefined) return [];
-  const areAllKnown =
-    snapshot.services.get(leader)?.syncedFollowers === servingOf(snapshot.services).length - 1;
-  // That count does not include observers.
   const observers = [...snapshot.hosts.values()].flatMap((host) =>
     host.kind === 'observed' ? (host.observers ?? []).map(({ address }) => address) : [],
   );
+  const areAllKnown = followersOf(snapshot, leader, observers) === servingOf(snapshot.services).length - 1;
   return members.filter((address) =>
     areAllKnown && !observers.includes(address)
       ? isIdle(snapshot, address)
       : conditionIn(snapshot, address).kind === 'runs-without-serving' || runsAsSeed(snapshot, address),
   );
+}
+
+/** How many followers the leader has, by `mntr` or else by the connections to its quorum port. Null: not known. */
+function followersOf(
+  { services, hosts }: ClusterSnapshot,
+  leader: Address,
+  observers: readonly Address[],
+): number | null {
+  const connected = [...hosts.values()].filter(
+    (host) =>
+      host.kind === 'observed' &&
+      host.hasObserverMaster !== true &&
+      observers.includes(host.address) &&
+      services.get(host.address)?.mode === 'observer',
+  );
+  const host = hosts.get(leader);
+  const counted = (host?.kind === 'observed' ? (host.learners ?? 0) : 0) - connected.length;
+  // A leader has a follower. So a host that counts none does not see the sockets of its server.
+  return services.get(leader)?.syncedFollowers ?? (counted > 0 ? counted : null);
 }
 
 /** Whether the host has a process that is not seen to serve. Behind a broken tunnel, nothing is seen. */

@@ -187,7 +187,8 @@ export function reliedOnBy(
     return { restarts: [], votes: [] };
   const keepsDisk = [from, ensemble].every((list) => idOf(list, host) !== undefined) && !fresh.includes(host);
   const voters = elections > 0 ? serving.filter((voter) => voter !== host && servingNow.includes(voter)) : [];
-  return { restarts: keepsDisk ? [host] : [], votes: voters };
+  // A member that will leave can have to restart before that.
+  return { restarts: keepsDisk || kind === 'update' ? [host] : [], votes: voters };
 }
 
 /** The findings that forbid a step. A defect of any other member does not: the step does not rely on it. */

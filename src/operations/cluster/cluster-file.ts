@@ -1,6 +1,7 @@
 // The cluster file of an operation: the one that the request names, or the usual file in the current folder.
 
 import { existsSync } from 'node:fs';
+import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { ReachabilityMonitor } from '../../clients/reachability-monitor.js';
 import type { ClusterFile, FindEarlierFiles, LiveCluster } from '../../platforms/contract/live-cluster.js';
@@ -9,6 +10,8 @@ import { badInput, valueOf } from '../problem.js';
 import { foreignAccess } from '../trusted-files.js';
 import { within } from './cluster.js';
 import { earlierFiles } from './earlier-files.js';
+import type { Checked } from '../../model/fault.js';
+import { allowCommands } from '../../time/pace.js';
 
 /** The name that `init` gives it. */
 export const usualClusterFile = 'succession.yaml';
@@ -45,7 +48,7 @@ export function clusterFile(context: OperationContext, named: string | undefined
  * fault.
  */
 export async function readCluster(file: string, stop?: AbortSignal): Promise<LiveCluster> {
-  const described = await parsedFile(file);
+  const described = valueOf(await loadWithTimeout(file));
   return valueOf(await within(30_000, stop, (signal) => described.open(signal)));
 }
 
@@ -55,7 +58,7 @@ export async function readClusterInOutage(
   file: string,
   monitor?: ReachabilityMonitor,
 ): Promise<LiveCluster> {
-  const described = await parsedFile(file);
+  const described = valueOf(await loadWithTimeout(file));
   const earlier: FindEarlierFiles = async (members) => {
     try {
       return await earlierFiles(context.home, { file: resolve(file), members, placeOf: described.placeOf });
@@ -67,8 +70,17 @@ export async function readClusterInOutage(
   return valueOf(await within(30_000, context.signal, (signal) => described.open(signal, monitor, earlier)));
 }
 
-async function parsedFile(file: string): Promise<ClusterFile> {
+/** A run has a copy of its cluster file, but an operator raises `commandTimeout` in the original, which can be gone. */
+export async function followCommandTimeout(original: string): Promise<void> {
+  // To read /dev/stdin would wait for input.
+  const found = await stat(original).catch(() => null);
+  if (found?.isFile() === true) await loadWithTimeout(original);
+}
+
+async function loadWithTimeout(file: string): Promise<Checked<ClusterFile>> {
   // `plan` without a cluster starts faster without the YAML parser.
   const { loadClusterFile } = await import('../../platforms/read-cluster.js');
-  return valueOf(await loadClusterFile(file));
+  const described = await loadClusterFile(file);
+  if (described.ok) allowCommands(described.value.commandTimeoutMs);
+  return described;
 }

@@ -5,6 +5,8 @@ import type { Address } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { refuseIfAborted } from '../problem.js';
+import { startTimer, timeIsOver } from '../../time/limit.js';
+import { seriesLimitMs } from '../../time/pace.js';
 
 /**
  * All addresses of the cluster and the plan. Members of the target come first, because they outlast the run. Among them
@@ -19,15 +21,16 @@ export function knownAddresses(cluster: LiveCluster, plan: Plan | null): readonl
 }
 
 /**
- * A signal that aborts after `ms`, or with `stop`. Any number of connections can listen to it. It does not
- * keep the process alive.
+ * A signal that aborts with `stop`, or after `ms`, which slow hosts raise. Any number of connections can listen to it.
+ * It does not keep the process alive.
  */
 export function deadline(ms: number, stop?: AbortSignal): AbortSignal {
   // Not `AbortSignal.timeout`: see src/time/limit.ts.
   const controller = new AbortController();
-  setTimeout(() => controller.abort(), ms).unref();
-  if (stop?.aborted === true) controller.abort();
-  stop?.addEventListener('abort', () => controller.abort(), { once: true });
+  const onTime = (limitMs: number): void => controller.abort(timeIsOver(limitMs));
+  startTimer(() => seriesLimitMs(ms), onTime, { keepsAlive: false });
+  if (stop?.aborted === true) controller.abort(stop.reason);
+  stop?.addEventListener('abort', () => controller.abort(stop.reason), { once: true });
   setMaxListeners(0, controller.signal);
   return controller.signal;
 }

@@ -71,9 +71,11 @@ export function findingBlocks(checks: MemberChecks, details: boolean): readonly 
 
 /** An unread member matters more than advice. */
 function unreadFirst(findings: readonly MemberFinding[]): readonly MemberFinding[] {
-  const isMinor = ({ code, effect }: MemberFinding): boolean =>
-    effect === 'advice' || (effect === 'unchecked' && code !== 'not-read');
   return [...findings.filter((one) => !isMinor(one)), ...findings.filter(isMinor)];
+}
+
+function isMinor({ code, effect }: MemberFinding): boolean {
+  return effect === 'advice' || (effect === 'unchecked' && code !== 'not-read');
 }
 
 /** The remedy is not wrapped, because people copy commands from it. */

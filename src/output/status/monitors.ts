@@ -1,4 +1,5 @@
 // The status for Prometheus and for Nagios. Pure.
+/* oxlint-disable no-restricted-properties -- It escapes text for these formats, and reads none. */
 
 import { oneLine } from '../../model/visible.js';
 import { conflictWords } from './health-wording.js';

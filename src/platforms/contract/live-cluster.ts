@@ -155,6 +155,8 @@ export interface ClusterFile {
   readonly members: readonly Address[];
   /** Where the server with this address is, as far as the file tells it. Asks no host. */
   readonly placeOf: (address: Address) => ServerPlace;
+  /** The least time limit of a command; 0 if the file names none. */
+  readonly commandTimeoutMs: number;
   /** Whether the file names exactly these members. */
   hasMembers(ensemble: Ensemble): boolean;
   /** Writes these members into the file at `path`; every other byte stays. */

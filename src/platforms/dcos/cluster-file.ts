@@ -5,7 +5,13 @@ import type { Checked } from '../../model/fault.js';
 import { millisecondsIn } from '../../model/typed-duration.js';
 import type { Transport } from '../../remote/transport.js';
 import { parseClusterDocument, replaceMembers } from '../../cluster-file/cluster-document.js';
-import { addressSchema, clusterName, notifySchema, sshSchema } from '../../cluster-file/cluster-keys.js';
+import {
+  addressSchema,
+  clusterName,
+  notifySchema,
+  sshSchema,
+  commandTimeoutSchema,
+} from '../../cluster-file/cluster-keys.js';
 import type { HostPlaces } from '../../cluster-file/plain-hosts.js';
 import { dcosVersion } from './versions.js';
 
@@ -96,6 +102,7 @@ const clusterSchema = z
       .refine((dns) => allNames(dns).length > 0, 'must have at least one name, in `names` or in `partial`')
       .optional(),
     agentsRollout: rolloutSchema.optional(),
+    commandTimeout: commandTimeoutSchema.optional(),
     notify: notifySchema.optional(),
     /** Wait after each changed master. */
     settleMs: milliseconds.optional(),

@@ -32,6 +32,7 @@ import type { Transport } from '../../remote/transport.js';
 import { clientPort } from './master-ports.js';
 import type { DiskSite } from '../../servers/history/served-history.js';
 import { guardDisk } from '../../servers/keep/guard-disk.js';
+import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
@@ -48,6 +49,7 @@ export const parseDcosFile: ParseFile = (text, fileName) => {
       hasMembers: (ensemble) => sameEnsemble(cluster.ensemble, ensemble),
       updateMembers: (path, ensemble) => editDocument(path, (old) => withMasters(old, ensemble, path)),
       updateVersion: null,
+      commandTimeoutMs: commandTimeoutOf(parsed.value),
       open: async () => ({ ok: true, value: cluster }),
     },
   };

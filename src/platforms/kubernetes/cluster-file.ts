@@ -4,7 +4,12 @@ import { stringify } from 'yaml';
 import * as z from 'zod';
 import { parseClusterDocument } from '../../cluster-file/cluster-document.js';
 import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
-import { absolutePath, clusterName, notifySchema } from '../../cluster-file/cluster-keys.js';
+import {
+  absolutePath,
+  clusterName,
+  notifySchema,
+  commandTimeoutSchema,
+} from '../../cluster-file/cluster-keys.js';
 import { isLine, lineRule, portKeys } from '../../cluster-file/server-keys.js';
 import type { Address } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
@@ -76,6 +81,8 @@ const foundSchema = z
     servers: serversSchema.nullable(),
     /** Why no server was read, although a container runs. */
     unread: z.string().optional(),
+    /** Set if `unread` is a missing answer, which says nothing about the image or the rights. */
+    isUnanswered: z.literal(true).optional(),
   })
   .readonly();
 
@@ -90,6 +97,7 @@ const fileSchema = z
     kubernetes: placeSchema,
     zookeeper: z.strictObject({ credentialsFile: absolutePath.optional() }).readonly().optional(),
     security: securitySchema.optional(),
+    commandTimeout: commandTimeoutSchema.optional(),
     notify: notifySchema.optional(),
     /** Only in the file of a run, which thus stays with the StatefulSet and the members that it began with. */
     found: foundSchema.optional(),

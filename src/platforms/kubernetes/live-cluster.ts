@@ -15,11 +15,12 @@ import { parseSetFile, placeOfPod, renderSetFile, type SetCluster } from './clus
 import { withEarlierServers } from './discover/earlier-servers.js';
 import { findSet } from './discover/find-set.js';
 import { examinePods } from './examine/examine-pods.js';
-import { observePod } from './observe/observe-pod.js';
+import { observePod, withComparableList } from './observe/observe-pod.js';
 import { podConditions } from './observe/pod-conditions.js';
 import { type SetHosts, setHosts, withFurtherPods } from './observe/set-hosts.js';
 import { podSite } from './recovery/pod-site.js';
 import { surveyPods } from './recovery/survey-pods.js';
+import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
 
 export const parseKubernetesFile: ParseFile = (text, fileName) => {
   const parsed = parseSetFile(text, fileName);
@@ -35,6 +36,7 @@ export const parseKubernetesFile: ParseFile = (text, fileName) => {
       hasMembers: () => false,
       updateMembers: () => Promise.resolve({ ok: true, value: text }),
       updateVersion: null,
+      commandTimeoutMs: commandTimeoutOf(file),
       open: async (signal, _, earlier) => {
         if (found !== undefined) return { ok: true, value: liveSet({ ...file, found }) };
         const cluster = await findSet(file, fileName, signal);
@@ -126,7 +128,8 @@ function withResize(hosts: SetHosts, plan: Plan): SetHosts {
 function podPlatform(hosts: SetHosts): Platform {
   const plain = siteObserver(hosts.cluster, hosts.transport, hosts.reach);
   return {
-    observeService: (address, signal) => plain.observeService(address, signal),
+    observeService: async (address, signal) =>
+      withComparableList(hosts, await plain.observeService(address, signal)),
     observeHost: (address, signal, questions) =>
       observePod(hosts, address, signal, () => plain.observeHost(address, signal, questions)),
     perform: (action, context) => actOnPod(hosts, action, context),

@@ -40,6 +40,7 @@ import { surveyEnsemble } from './recovery/survey.js';
 import { moveTasks } from './move/move-tasks.js';
 import { surveyMoves } from './move/survey-moves.js';
 import { reconfigurationTasks } from './reconfiguration/key-tasks.js';
+import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
 
 export const parseZookeeperFile: ParseFile = (text, fileName) => {
   const parsed = parseGivenFile(text, fileName);
@@ -58,6 +59,7 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
         given.zookeeper.version === undefined
           ? null
           : (path, version) => editDocument(path, (old) => withZookeeperVersion(old, version, path)),
+      commandTimeoutMs: commandTimeoutOf(given),
       open: async (signal, monitor, earlier) => {
         const cluster = complete ?? (await completeCluster(given, fileName, signal, monitor, earlier));
         return cluster.ok ? { ok: true, value: liveZookeeper(cluster.value) } : cluster;

@@ -33,6 +33,11 @@ export function zookeeperPlatform(
     perform: async (action: Action, context) => {
       const hosts = { cluster, transport, signal: context.signal };
       const site = diskSiteOf(hosts, reach, (address) => observeWithSettings(address, hosts.signal));
+      // These actions refuse a host with a process. They also report it if this stop fails.
+      const needsStop =
+        context.mayHaveRestarted === true && ['fence', 'seed', 'install', 'join'].includes(action.kind);
+      if (needsStop && (await observing.observeService(action.address, hosts.signal)).mode === null)
+        await perform(hosts, { kind: 'stop', address: action.address, isInUse: false }, observers);
       const outcome = await guardDisk(
         { ...site, awaitIdle: (address) => awaitIdle(hosts, address) },
         action,

@@ -17,6 +17,7 @@ import type { Destination, TunnelFailure, Tunnels, TunnelStream } from '../../re
 import { inTime, withLimit } from '../../time/limit.js';
 import { announceTunnel } from './connections.js';
 import { portKey, ownPortMs, type OwnTunnel, type SearchFailure, TunnelAttempts } from './tunnel-attempts.js';
+import { commandLimitMs } from '../../time/pace.js';
 
 export interface ClusterConnector extends Connector {
   /** A connector that logs in only to `gateways`, and reaches other hosts from there. For hosts of which there can be thousands. */
@@ -112,7 +113,7 @@ class ConnectorWithTunnels implements ClusterConnector {
         return linkOf(
           purpose === 'talk'
             ? await this.#attempts.openQuickly(to.host, own, limits)
-            : await this.#attempts.open([to.host], own, { ...limits, timeoutMs: ownPortMs }),
+            : await this.#attempts.open([to.host], own, { ...limits, timeoutMs: ownPortMs() }),
         );
       }
     }
@@ -156,11 +157,11 @@ class ConnectorWithTunnels implements ClusterConnector {
     if (!this.#inUse.has('direct'))
       await inTime(
         this.#attempts.firstLogin(gateways[0] ?? to.host),
-        { limitMs: firstLoginMs, stop: limits.signal },
+        { limitMs: commandLimitMs(firstLoginMs), stop: limits.signal },
         () => null,
       );
     const directMs = direct?.kind === 'refused' ? secondOpinionMs : limits.timeoutMs - headStartMs;
-    const timeoutMs = this.#inUse.has('direct') ? directMs : 2 * ownPortMs + headStartMs;
+    const timeoutMs = this.#inUse.has('direct') ? directMs : 2 * ownPortMs() + headStartMs;
     if (gateways.length === 0) return this.#attempts.search(to, { ...limits, timeoutMs });
     const end = await this.#attempts.open(gateways, to, { ...limits, timeoutMs });
     if (end.kind !== 'open') return end;

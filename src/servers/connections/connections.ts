@@ -4,6 +4,7 @@
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Transport } from '../../remote/transport.js';
+import { withOwnPace } from '../../time/pace.js';
 
 /** A port that this machine could not connect to, and that an SSH tunnel has reached. */
 export interface TunnelNotice {
@@ -35,7 +36,7 @@ export async function withConnections<T>(
 ): Promise<T> {
   const connections: Connections = { transports: new Map(), others: new Map(), onFirstTunnel };
   try {
-    return await current.run(connections, work);
+    return await current.run(connections, () => withOwnPace(work));
   } finally {
     await Promise.all(
       [...connections.transports.values(), ...connections.others.values()].map((one) => one.close()),

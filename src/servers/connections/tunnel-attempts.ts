@@ -5,6 +5,7 @@ import type { ConnectLimits } from '../../clients/connector.js';
 import { isLoopback } from '../../model/address.js';
 import type { Destination, TunnelFailure, Tunnels, TunnelStream } from '../../remote/tunnels.js';
 import { inTime, type LimitOptions, withLimit } from '../../time/limit.js';
+import { commandLimitMs } from '../../time/pace.js';
 
 /** A host reaches its own port under this name. */
 export interface OwnTunnel {
@@ -19,7 +20,7 @@ export interface OwnTunnel {
 export type SearchFailure = TunnelFailure & { readonly whyUnconfirmed?: string };
 
 /** For a connection from a host to itself. */
-export const ownPortMs = 2000;
+export const ownPortMs = (): number => commandLimitMs(2000);
 /** How long the result of a search stands. */
 const searchAgainMs = {
   'own-tunnel': 0,
@@ -93,7 +94,11 @@ export class TunnelAttempts {
     limits: ConnectLimits,
   ): Promise<TunnelStream | TunnelFailure> {
     const opening = this.#tunnels.openQuickly(via, to);
-    const end = await inTime(opening, limitOf(limits), () => null);
+    const end = await inTime(
+      opening,
+      { limitMs: commandLimitMs(limits.timeoutMs), stop: limits.signal },
+      () => null,
+    );
     if (end === null) void opening.then((tooLate) => tooLate.kind === 'open' && tooLate.stream.destroy());
     return end ?? late(via);
   }
@@ -109,7 +114,7 @@ export class TunnelAttempts {
     const failures: TunnelFailure[] = [];
     // Servers on 127.0.0.1 and 127.0.0.2 are different servers.
     for (const name of isLoopback(host) ? [host] : [host, 'localhost']) {
-      const end = await this.#openVia(host, { host: name, port }, { timeoutMs: ownPortMs });
+      const end = await this.#openVia(host, { host: name, port }, { timeoutMs: ownPortMs() });
       if (end.kind === 'broken') return end;
       if (end.kind === 'open') {
         end.stream.destroy();

@@ -11,9 +11,8 @@ import { isLoopback } from '../../model/address.js';
 import { emptyQuorumDanger } from '../../model/empty-servers.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { formatList } from '../../model/wording.js';
-import { foundOn } from './cure.js';
 import { type KnownMessage, knownMessages } from './known-messages.js';
-import { type CheckedMember, listensAt, rebuildRemedy, hasProcess } from '../read/read-server.js';
+import { type CheckedMember, listensAt, rebuildRemedy, hasProcess, foundOn } from '../read/read-server.js';
 
 /** Null if the member serves, or if only this machine fails to reach it. */
 export function whyNotServing(read: CheckedMember): MemberFinding | null {
@@ -73,7 +72,10 @@ function knownCause(member: CheckedMember): MemberFinding | null {
     knownErrorFinding(
       member.address,
       known,
-      member.remedy({ kind: 'known-error', message: known.message }, member),
+      member.remedy(
+        { kind: 'known-error', message: known.message, onHost: known.message.remedy(member) },
+        member,
+      ),
     )
   );
 }

@@ -10,8 +10,7 @@ import {
 import { countWords } from '../../model/wording.js';
 import type { HostReach } from '../host/run-script.js';
 import { askJava, type FileResult, pathIn, storeFields } from '../java/ask-java.js';
-import { type CheckedMember, isSettingOn, restartRemedy, hasProcess } from '../read/read-server.js';
-import { foundOn } from './cure.js';
+import { type CheckedMember, isSettingOn, restartRemedy, hasProcess, foundOn } from '../read/read-server.js';
 
 /** A request to the program, and what its answer means. */
 interface FileRequest {

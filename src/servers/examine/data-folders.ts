@@ -4,8 +4,7 @@ import { memberFinding, type MemberFinding, unchecked } from '../../engine/contr
 import { trustsEmptyKey } from '../../model/change/release-notes.js';
 import { compareVersions, needsSnapshotSince } from '../../model/change/upgrade.js';
 import { quote } from '../../remote/quote.js';
-import { type CheckedMember, isSettingOn, rebuildRemedy, hasProcess } from '../read/read-server.js';
-import { foundOn } from './cure.js';
+import { type CheckedMember, isSettingOn, rebuildRemedy, hasProcess, foundOn } from '../read/read-server.js';
 
 export function accessFindings(member: CheckedMember): MemberFinding[] {
   const { address } = member;
@@ -32,7 +31,7 @@ export function accessFindings(member: CheckedMember): MemberFinding[] {
 
 /**
  * The rules of `QuorumPeer.loadDataBase`. A missing file counts as the epoch of the last transaction. Of a server that
- * does not serve, only the form of the files is checked.
+ * serves in no ensemble, only the form of the files is checked.
  */
 export function epochFileFindings({
   address,
@@ -41,13 +40,12 @@ export function epochFileFindings({
   paths,
 }: CheckedMember): MemberFinding[] {
   const { currentEpoch, acceptedEpoch } = host;
-  if (mode === 'standalone') return [];
   const defect = (seen: string): MemberFinding[] => [
     memberFinding('epoch-files', address, `in ${paths.data}/version-2, ${seen}`, rebuildRemedy(address)),
   ];
   for (const [name, text] of Object.entries({ currentEpoch, acceptedEpoch }))
     if (text !== undefined && !/^\d+\r?$/.test(text)) return defect(`${name} has no number`);
-  if (mode === null || epoch === null) return [];
+  if (mode === null || mode === 'standalone' || epoch === null) return [];
   const [current, accepted] = [Number(currentEpoch ?? epoch), Number(acceptedEpoch ?? epoch)];
   if (current < epoch) return defect(`currentEpoch is ${current}, but the data have reached epoch ${epoch}`);
   return accepted < current ? defect(`acceptedEpoch is ${accepted}, below currentEpoch ${current}`) : [];

@@ -3,9 +3,8 @@
 import type { CheckCode } from '../../engine/contract/check-codes.js';
 import type { MemberFinding } from '../../engine/contract/member-checks.js';
 import { bytesWords } from '../../model/wording.js';
-import { foundOn } from './cure.js';
 import { lackingSpace, lackWords, logBlockBytes } from './free-space.js';
-import type { CheckedMember } from '../read/read-server.js';
+import { type CheckedMember, foundOn } from '../read/read-server.js';
 
 /** A disk is low below this share of its size, unless it still has room for many snapshots. */
 const low = { share: 0.1, snapshots: 20, leastBytes: 5 * 1024 ** 3 };

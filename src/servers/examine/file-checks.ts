@@ -4,9 +4,8 @@ import type { MemberFinding } from '../../engine/contract/member-checks.js';
 import { describeEnsemble, type Ensemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { ConfiguredMember } from '../read/read-member.js';
-import { isSettingOn } from '../read/read-server.js';
+import { isSettingOn, foundOn } from '../read/read-server.js';
 import { settingsIn } from '../zoo-cfg/properties.js';
-import { foundOn } from './cure.js';
 
 type Mismatch = Pick<MemberFinding, 'seen' | 'remedy'>;
 

@@ -6,9 +6,7 @@
 import type { Remedy } from '../../engine/contract/member-checks.js';
 import { quote } from '../../remote/quote.js';
 import { type CheckedMember, rebuildRemedy } from '../read/read-server.js';
-
-/** What needs the correction. `history`: the operator must decide which data are right. */
-export type FaultSubject = 'disk' | 'owner' | 'memory' | 'data' | 'history' | 'own-name';
+import type { FaultSubject } from './cure.js';
 
 export interface KnownMessage {
   /** Matches one error together with its exceptions. */

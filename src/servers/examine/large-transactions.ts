@@ -2,8 +2,7 @@
 
 import type { MemberFinding } from '../../engine/contract/member-checks.js';
 import { compareVersions } from '../../model/change/upgrade.js';
-import { type CheckedMember, hasProcess } from '../read/read-server.js';
-import { foundOn } from './cure.js';
+import { type CheckedMember, hasProcess, foundOn } from '../read/read-server.js';
 
 /** The default of `jute.maxbuffer` (`BinaryInputArchive`, 3.4 to 3.9). */
 export const usualBufferBytes = 0xf_ff_ff;

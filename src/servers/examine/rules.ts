@@ -82,9 +82,11 @@ export function verdictAmong(
 export function ruleVerdicts<Member extends CheckedMember>(
   answers: readonly MemberAnswers<Member>[],
   ofPlatform: readonly EnsembleRule<Member>[],
-  request: Partial<Pick<ExamRequest, 'members' | 'passingLists'>> = {},
+  request: Partial<Pick<ExamRequest, 'members' | 'added' | 'passingLists'>> = {},
 ): Verdicts {
   const running = membersRead(answers).filter(hasProcess);
+  const { added = [], passingLists = [] } = request;
+  const grows = added.length > 0 || passingLists.some((list) => list.length > 1);
   const check = (rules: MemberCheck): ByMember => eachMember(answers, (member) => judgeMember(member, rules));
   const compare = (findings: readonly MemberFinding[]): ByMember =>
     eachMember(answers, ({ address }) => verdictAmong(running, findings, address));
@@ -93,7 +95,10 @@ export function ruleVerdicts<Member extends CheckedMember>(
     access: check({ running: [accessFindings], stopped: [accessFindings] }),
     space: check({ running: [spaceFindings], needs: ({ disk }) => disk.length > 0 }),
     epochs: check({
-      running: [epochFileFindings],
+      // A standalone server reads these files only if it gets further members.
+      running: [
+        (member) => (member.service.mode === 'standalone' && !grows ? [] : epochFileFindings(member)),
+      ],
       stopped: [epochFileFindings],
       needs: ({ currentEpoch, acceptedEpoch }) => ![currentEpoch, acceptedEpoch].includes('unreadable'),
     }),

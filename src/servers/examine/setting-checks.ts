@@ -6,9 +6,8 @@ import { badRelease } from '../../model/change/bad-releases.js';
 import { knownSettings } from '../../model/settings/known-settings.js';
 import { bytesWords } from '../../model/wording.js';
 import type { ConfiguredMember } from '../read/read-member.js';
-import { isSettingOn } from '../read/read-server.js';
+import { isSettingOn, foundOn } from '../read/read-server.js';
 import { quorumByOracle } from '../zoo-cfg/proof-assumptions.js';
-import { foundOn } from './cure.js';
 
 export function settingFindings(members: readonly ConfiguredMember[]): readonly MemberFinding[] {
   return [

@@ -29,7 +29,7 @@ export function hostRemedy(cure: Cure, member: CheckedMember): Remedy {
     case 'set-up-like':
       return `set it up like ${formatList(cure.members)}`;
     case 'known-error':
-      return cure.message.remedy(member);
+      return cure.onHost;
     case 'restore-file':
     case 'change-setting':
     case 'correct-address':

@@ -9,6 +9,7 @@ import { quote } from '../../remote/quote.js';
 import { shellScript } from '../../remote/shell-file.js';
 import type { CommandOptions, Transport } from '../../remote/transport.js';
 import { hostLines, outputLibrary } from './shell-report.js';
+import { timeAnswer } from '../../time/pace.js';
 
 /** How scripts reach hosts, until `signal` stops them. */
 export interface HostReach {
@@ -16,7 +17,10 @@ export interface HostReach {
   readonly signal: AbortSignal;
 }
 
-type ScriptOptions = Omit<CommandOptions, 'signal'>;
+interface ScriptOptions extends Omit<CommandOptions, 'signal'> {
+  /** Whether the script waits for nothing and reads little, so that its time shows how slow the host is. */
+  readonly isBrief?: boolean;
+}
 
 /**
  * The values that the script printed. A key can occur again: `lines` has all values of it, `values` the last
@@ -38,10 +42,12 @@ export async function runHostScript(
   { transport, signal }: HostReach,
   address: Address,
   script: string,
-  options: ScriptOptions,
+  { isBrief = false, ...options }: ScriptOptions,
 ): Promise<HostAnswer> {
+  const answered = timeAnswer();
   const result = await transport.run(address, script, { ...options, signal });
   if (result.kind === 'unknown') return { ...result, ran: false };
+  if (isBrief && result.status === 0) answered();
   const lines = hostLines(result.stdout);
   const values = new Map(lines.map(([key, value]) => [key, withoutNul(value)]));
   if (result.status === 0) return { kind: 'answered', lines, values };
@@ -120,7 +126,7 @@ export function parseLines<Values extends object>(
 }
 
 /**
- * Reads the state of a host's server, for at most 10 s. `dial`: the address for the transport. Never throws.
+ * Reads the state of a host's server. `dial`: the address for the transport. Never throws.
  */
 export async function readServer<Values extends object>(
   hosts: HostReach,
@@ -128,7 +134,11 @@ export async function readServer<Values extends object>(
   script: string,
   schema: z.ZodType<Values>,
 ): Promise<KnownHost<Values> | HostUnknown> {
-  const reading = await readHost(hosts, dial, script, schema, { timeoutMs: 10_000, onlyReads: true });
+  const reading = await readHost(hosts, dial, script, schema, {
+    timeoutMs: 10_000,
+    onlyReads: true,
+    isBrief: true,
+  });
   if (reading.kind === 'known') return { ...reading, address };
   const reason = `${reading.obstacle === 'script-failed' ? "can't read the state of the server: " : ''}${reading.reason}`;
   return { ...reading, address, reason };

@@ -31,6 +31,7 @@ import {
 import { withLimit } from '../../time/limit.js';
 import { accessRemedy } from '../../clients/zookeeper/access-remedy.js';
 import { jsonIn } from '../../model/json-text.js';
+import { commandLimitMs } from '../../time/pace.js';
 
 /** Persistent: the lock of a killed run stays until the run is resumed or abandoned. */
 const lockPath = (reach: ClientReach): string => `${ownNode(reach)}/lock`;
@@ -147,25 +148,28 @@ function tryAll<T>(
   stop: AbortSignal,
   work: (connection: Connection) => Promise<T>,
 ): Promise<T | Unanswered> {
-  return withLimit({ limitMs, stop }, async ({ signal: limit }): Promise<T | Unanswered> => {
-    let reason = 'there is no member to connect to';
-    while (!limit.aborted && members.length > 0) {
-      for (const address of members) {
-        if (limit.aborted) break;
-        try {
-          const result = await withConnection({ ...serverReach(reach, address), signal: limit }, work);
-          members.unshift(...members.splice(members.indexOf(address), 1));
-          return result;
-        } catch (error) {
-          reason = `${address}: ${error instanceof Error ? error.message : String(error)}`;
-          const remedy = accessRemedy(error, ownNode(reach));
-          if (remedy !== null) return { kind: 'unknown', isRefused: true, reason: `${reason}. ${remedy}` };
+  return withLimit(
+    { limitMs: () => commandLimitMs(limitMs), stop },
+    async ({ signal: limit }): Promise<T | Unanswered> => {
+      let reason = 'there is no member to connect to';
+      while (!limit.aborted && members.length > 0) {
+        for (const address of members) {
+          if (limit.aborted) break;
+          try {
+            const result = await withConnection({ ...serverReach(reach, address), signal: limit }, work);
+            members.unshift(...members.splice(members.indexOf(address), 1));
+            return result;
+          } catch (error) {
+            reason = `${address}: ${error instanceof Error ? error.message : String(error)}`;
+            const remedy = accessRemedy(error, ownNode(reach));
+            if (remedy !== null) return { kind: 'unknown', isRefused: true, reason: `${reason}. ${remedy}` };
+          }
         }
+        await pause(pollMs, limit);
       }
-      await pause(pollMs, limit);
-    }
-    return { kind: 'unknown', reason };
-  });
+      return { kind: 'unknown', reason };
+    },
+  );
 }
 
 /** A node that exists while this process runs. */

@@ -3,8 +3,9 @@ import { serverIdIn } from '../../clients/zookeeper/server-lines.js';
 import type { Address, Member } from '../../model/ensemble.js';
 import { securityKeysOn } from '../../model/settings/quorum-security.js';
 import type { HostObservation, HostQuestions, HostUnknown } from '../../engine/contract/observation.js';
+import { capital } from '../../model/wording.js';
 import { shellFile } from '../../remote/shell-file.js';
-import { syncTimeMs, type Site, type ServerView, type SiteHosts, serverView } from '../site.js';
+import { syncTimeMs, type Site, type ServerView, type SiteHosts, serverView, notFoundPath } from '../site.js';
 import { isSettingOn } from './read-server.js';
 import { printed, readServer } from '../host/run-script.js';
 import { observersOf } from '../zoo-cfg/named-list.js';
@@ -23,6 +24,7 @@ import { hostScript, removedMark, secondServerLibrary } from './host-script.js';
 const readHostFile = shellFile(new URL('./shell/read-host.sh', import.meta.url), [
   'enabled_command',
   'always_read_boot',
+  'counted_port',
   'working_folder',
   'has_dynamic_name',
   'dynamic_name',
@@ -34,6 +36,7 @@ const answerSchema = z.object({
   process: printed.text.pipe(z.string().regex(/^(?:[0-9a-f-]*\/\d+\/\d+)?$/)),
   /** Java options of the process for the admin server, as lines of `zoo.cfg`. */
   option: printed.texts,
+  learners: printed.count.optional(),
   /** Empty: it was not read. */
   enabled: printed.text.pipe(z.enum(['yes', 'no', ''])),
   myid: printed.text,
@@ -78,6 +81,13 @@ export async function observeHost(
     const reason = `the cluster file has no host ${address}`;
     return { kind: 'unknown', address, reason, obstacle: 'no-answer' };
   }
+  if (host.configurationPath === notFoundPath) {
+    const {
+      reason = 'its server was not found',
+      remedy = 'write its `paths` under `hosts` into the cluster file',
+    } = host.commands.unknown ?? {};
+    return { kind: 'unknown', address, reason: `${reason}. ${capital(remedy)}`, obstacle: 'script-failed' };
+  }
   const read = (dynamicName: string | null) =>
     readServer(hosts, host, observeScript(host, dynamicName, questions), answerSchema);
   let answer = await read(null);
@@ -114,6 +124,8 @@ function observationOf(cluster: Site, host: ServerView, answer: Answer): Observe
     ...(securityKeys.length > 0 ? { securityKeys } : {}),
     stamp: answer.stamp === '' ? null : answer.stamp,
     hasData: answer.data,
+    ...(answer.learners === undefined ? {} : { learners: answer.learners }),
+    ...(settings.has('observerMasterPort') ? { hasObserverMaster: true } : {}),
     ...secondServerIn(answer),
     files,
     settings,
@@ -208,6 +220,7 @@ function observeScript(host: ServerView, dynamicName: string | null, questions?:
   const script = readHostFile({
     enabled_command: host.commands.enabled,
     always_read_boot: questions?.boot === true,
+    counted_port: questions?.learners === true ? `${host.ports.quorumPort}` : '',
     working_folder: host.workingDirectory ?? '',
     has_dynamic_name: dynamicName !== null,
     dynamic_name: dynamicName ?? '',

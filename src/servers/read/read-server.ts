@@ -1,7 +1,8 @@
 // Reads what the checks need to know about one server, on any platform.
 
 import * as z from 'zod';
-import type { Remedy } from '../../engine/contract/member-checks.js';
+import type { CheckCode } from '../../engine/contract/check-codes.js';
+import { type Remedy, type MemberFinding, memberFinding } from '../../engine/contract/member-checks.js';
 import { offer, rebuildOf } from '../../engine/contract/next-command.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
@@ -135,4 +136,15 @@ export function rebuildRemedy(
 /** The remedy that restarts one member, or starts it if it is stopped. */
 export function restartRemedy(address: Address, purpose: string): Remedy {
   return { repair: 'other', commands: [offer({ kind: 'restart', host: address }, purpose)] };
+}
+
+/** What the check `code` has found on this member, with the remedy of its platform. */
+export function foundOn(
+  member: CheckedMember,
+  code: CheckCode,
+  seen: string,
+  cure: Cure,
+  log: readonly string[] = [],
+): MemberFinding {
+  return memberFinding(code, member.address, seen, member.remedy(cure, member), log);
 }

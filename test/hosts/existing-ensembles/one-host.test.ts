@@ -7,9 +7,13 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { onHost } from '../../../tools/dcos-lab/lab/lab-process.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import type { Cluster } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
-import { readServers } from '../../../src/platforms/zookeeper/discover/read-servers.js';
-import { commandsFor, detectService } from '../../../src/platforms/zookeeper/managers/registry.js';
-import type { ServerProcess } from '../../../src/platforms/zookeeper/managers/server-process.js';
+import { readServers } from '../../../src/servers/discover/read-servers.js';
+import {
+  commandsFor,
+  detectService,
+  serviceManagers,
+} from '../../../src/platforms/zookeeper/managers/registry.js';
+import type { ServerProcess } from '../../../src/servers/discover/server-process.js';
 import { rewriteFault } from '../../../src/platforms/zookeeper/discover/settings-writer.js';
 import type { Transport } from '../../../src/remote/transport.js';
 import { sweep } from '../../support/all-cases.js';
@@ -63,7 +67,11 @@ describe.skipIf(lacking !== null)(`on a real host${lacking === null ? '' : ` (${
       run: async (_, command) => ({ kind: 'exited', status: 0, stdout: await on(command), stderr: '' }),
       close: () => Promise.resolve(),
     };
-    const found = await readServers({ transport, signal: new AbortController().signal }, host);
+    const found = await readServers(
+      { transport, signal: new AbortController().signal },
+      host,
+      serviceManagers,
+    );
     const [server] = found.kind === 'read' ? found.servers : [];
     if (server === undefined) throw new Error(JSON.stringify(found));
     return server;

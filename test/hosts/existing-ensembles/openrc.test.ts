@@ -5,8 +5,12 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { readServers } from '../../../src/platforms/zookeeper/discover/read-servers.js';
-import { commandsFor, detectService } from '../../../src/platforms/zookeeper/managers/registry.js';
+import { readServers } from '../../../src/servers/discover/read-servers.js';
+import {
+  commandsFor,
+  detectService,
+  serviceManagers,
+} from '../../../src/platforms/zookeeper/managers/registry.js';
 import type { Transport } from '../../../src/remote/transport.js';
 import { cases } from '../../support/all-cases.js';
 import { type HostsLab, hostsLab } from '../../support/dcos-lab/hosts-lab.js';
@@ -54,7 +58,11 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
       }),
       close: () => Promise.resolve(),
     };
-    const found = await readServers({ transport, signal: new AbortController().signal }, host);
+    const found = await readServers(
+      { transport, signal: new AbortController().signal },
+      host,
+      serviceManagers,
+    );
     const [server] = found.kind === 'read' ? found.servers : [];
     if (server === undefined) throw new Error(JSON.stringify(found));
     return commandsFor(detectService(server), server.configuration);

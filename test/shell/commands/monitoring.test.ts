@@ -22,7 +22,7 @@ test.each([['--cluster=/nowhere.yaml'], ['--no-such-option']])(
   async (option) => {
     expect(await run(folder, 'status', option, '-o', 'nagios')).toMatchObject({
       status: 3,
-      out: expect.stringMatching(/^ZOOKEEPER UNKNOWN - .*(?:nowhere|no-such)/),
+      out: expect.stringMatching(/^ZOOKEEPER UNKNOWN - .*(?:nowhere|no-such)/) as unknown,
     });
     expect(await run(folder, 'status', option, '-o', 'prometheus')).toMatchObject({ status: 2, out: '' });
   },

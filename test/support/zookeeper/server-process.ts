@@ -1,6 +1,7 @@
 import type { FoundEnsemble } from '../../../src/platforms/zookeeper/discover/complete-cluster.js';
-import { type FoundMember, serversOf } from '../../../src/platforms/zookeeper/discover/found-member.js';
-import type { ServerProcess } from '../../../src/platforms/zookeeper/managers/server-process.js';
+import { serversOf } from '../../../src/platforms/zookeeper/discover/listed-servers.js';
+import type { FoundMember } from '../../../src/servers/discover/found-member.js';
+import type { ServerProcess } from '../../../src/servers/discover/server-process.js';
 
 /** A member of zk1, zk2 and zk3 that an operator started with `zkServer.sh`. */
 export function serverProcess(changes: Partial<ServerProcess> = {}): ServerProcess {
@@ -53,6 +54,8 @@ export function foundEnsemble(members: readonly FoundMember[]): FoundEnsemble {
     members: new Map(members.map((member) => [member.asked, member])),
     servers: serversOf(members, ['zk1']),
     aliases: new Map(),
+    stopped: new Map(),
+    unlisted: [],
     silent: [],
   };
 }

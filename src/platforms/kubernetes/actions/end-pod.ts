@@ -13,6 +13,7 @@ import {
   placeOptions,
   askApi,
   runKubectl,
+  requestRemedy,
 } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import type { SetView } from '../api/read-set.js';
@@ -89,9 +90,9 @@ function patchPod(
   );
 }
 
-export function evictionRemedy(place: SetPlace, pod: Pod, { cause }: ApiFailure): string {
-  if (cause === 'forbidden') return 'ask for the right to create pods/eviction';
-  if (cause !== 'too-many-requests') return 'correct what kubectl reports';
+export function evictionRemedy(place: SetPlace, pod: Pod, failure: ApiFailure): string {
+  if (failure.cause !== 'too-many-requests')
+    return requestRemedy(failure, 'ask for the right to create pods/eviction');
   return isReady(pod)
     ? `find out why the disruption budget allows none: ${kubectlLine(place, 'get', 'pdb,pods')}`
     : `it is not Ready. If its data are damaged, use --rebuild ${pod.metadata.name}. Otherwise delete it without the budget: ${kubectlLine(place, 'delete', 'pod', pod.metadata.name)}`;

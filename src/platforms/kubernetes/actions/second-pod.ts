@@ -3,7 +3,14 @@
 
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
-import { type ApiAnswer, apiPath, type ApiReach, askApi } from '../api/kubectl.js';
+import {
+  type ApiAnswer,
+  apiPath,
+  type ApiReach,
+  askApi,
+  dryRunWords,
+  requestRemedy,
+} from '../api/kubectl.js';
 import { type Pod, podSchema } from '../api/objects.js';
 import type { SetCluster } from '../cluster-file.js';
 import { mountOf } from '../examine/set-obstacles.js';
@@ -45,8 +52,8 @@ export async function trySecondPod(
   if (answer.kind === 'answered' || answer.cause === 'conflict') return null;
   return hostFault(
     name,
-    `a second pod on its claim would be refused: ${answer.reason}`,
-    'ask for the right or the quota to create that pod',
+    dryRunWords('a second pod on its claim', answer, 'would be refused'),
+    requestRemedy(answer, 'ask for the right or the quota to create that pod'),
   );
 }
 

@@ -1,7 +1,7 @@
 // Runs commands in the container of a server, by `kubectl exec`.
 
 import { randomBytes } from 'node:crypto';
-import { runProgram } from '../../../remote/run-program.js';
+import { runRemote } from '../../../remote/run-program.js';
 import { unwrapOutputs, wrapForOptions } from '../../../remote/ssh-command.js';
 import type { CommandResult, Transport } from '../../../remote/transport.js';
 import type { SetPlace } from '../cluster-file.js';
@@ -18,7 +18,7 @@ export function execTransport(place: SetPlace, container: string): Transport {
       const mark = `succession-${randomBytes(8).toString('hex')}`;
       const wrapped = wrapForOptions('none', mark, command, options);
       const target = [`pod/${pod}`, `--container=${container}`];
-      const end = await runProgram({
+      const end = await runRemote({
         ...options,
         program: 'kubectl',
         args: [...placeOptions(place), 'exec', '--stdin', ...target, '--', '/bin/sh', '-c', wrapped.command],
@@ -34,7 +34,7 @@ export function execTransport(place: SetPlace, container: string): Transport {
           cause: 'lost',
           reason: `the connection to ${pod} broke while the command ran`,
         };
-      if (/\/bin\/sh.*no such file/i.test(end.stderr))
+      if (/\/bin\/sh.*(?:no such file|not found)/i.test(end.stderr))
         return { kind: 'unknown', reason: `the container ${container} has no /bin/sh` };
       const { cause, reason } = explainKubectl(end.stderr);
       return { kind: 'unknown', cause: cause === 'forbidden' ? 'authentication' : 'unreachable', reason };

@@ -5,9 +5,10 @@ import type * as z from 'zod';
 import { jsonIn } from '../../../model/json-text.js';
 import { faultSummary } from '../../../model/schema-faults.js';
 import { typedCommand } from '../../../model/shell-word.js';
-import { runProgram } from '../../../remote/run-program.js';
+import { runRemote } from '../../../remote/run-program.js';
 import { lastLines } from '../../../remote/ssh-outcome.js';
 import type { SetPlace } from '../cluster-file.js';
+import { timeAnswer } from '../../../time/pace.js';
 
 /** The StatefulSet of some work, until `signal` stops that. */
 export interface ApiReach {
@@ -43,9 +44,26 @@ export async function runKubectl(
   signal: AbortSignal,
   stdin = '',
 ): Promise<ApiAnswer<string>> {
-  const end = await runProgram({ program: 'kubectl', args, stdin, timeoutMs: requestLimitMs, signal });
+  const answered = timeAnswer();
+  const end = await runRemote({ program: 'kubectl', args, stdin, timeoutMs: requestLimitMs, signal });
   if (end.kind === 'unknown') return { kind: 'failed', cause: 'no-answer', reason: withKubectl(end.reason) };
-  return end.status === 0 ? { kind: 'answered', value: end.stdout } : explainKubectl(end.stderr);
+  if (end.status !== 0) return explainKubectl(end.stderr);
+  answered();
+  return { kind: 'answered', value: end.stdout };
+}
+
+export const noAnswerRemedy =
+  'make kubectl work. If it is only slow, raise commandTimeout in the cluster file';
+
+/** `ifForbidden` applies only if the API server has said so. */
+export function requestRemedy({ cause }: ApiFailure, ifForbidden = 'correct what kubectl reports'): string {
+  if (cause === 'no-answer') return noAnswerRemedy;
+  return cause === 'forbidden' ? ifForbidden : 'correct what kubectl reports';
+}
+
+/** What a failed dry run of `request` shows, such as `its eviction would fail: …`. */
+export function dryRunWords(request: string, { cause, reason }: ApiFailure, refusal = 'would fail'): string {
+  return `${request} ${cause === 'no-answer' ? 'could not be tried' : refusal}: ${reason}`;
 }
 
 function withKubectl(reason: string): string {

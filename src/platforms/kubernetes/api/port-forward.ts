@@ -15,6 +15,7 @@ import { sharedByOperation } from '../../../servers/connections/connections.js';
 import { inTime } from '../../../time/limit.js';
 import type { SetPlace } from '../cluster-file.js';
 import { explainKubectl, placeOptions } from './kubectl.js';
+import { commandLimitMs, timeAnswer } from '../../../time/pace.js';
 
 const untilInputEnds = shellFile(new URL('./shell/until-input-ends.sh', import.meta.url));
 
@@ -38,7 +39,7 @@ export function podConnector(place: SetPlace): Connector {
     if (earlier !== null && performance.now() - earlier.atMs < staleMs) return earlier.why;
     const local = await inTime(
       forward.port,
-      { limitMs: startLimitMs, stop: limits.signal },
+      { limitMs: () => commandLimitMs(startLimitMs), stop: limits.signal },
       (cause): NoLink => {
         if (cause !== 'stopped') forward.fail(notStarted);
         return notStarted;
@@ -147,6 +148,7 @@ class Forward {
         if (local !== undefined) resolve(Number(local));
       });
     });
+    void listening.then(timeAnswer());
     this.port = Promise.race([listening, this.#end]).finally(() => (this.earlier = null));
     // It must not keep this process alive. While somebody waits for it, the timer of that limit does.
     child.unref();

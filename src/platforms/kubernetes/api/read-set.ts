@@ -1,7 +1,7 @@
 // Reads the StatefulSet and its pods.
 
 import type { Address } from '../../../model/ensemble.js';
-import { type ApiAnswer, apiPath, type ApiReach, askApi } from './kubectl.js';
+import { type ApiAnswer, apiPath, type ApiReach, askApi, type ApiFailure, requestRemedy } from './kubectl.js';
 import {
   type Claim,
   claimListSchema,
@@ -46,6 +46,10 @@ export async function readSet(api: ApiReach, uid?: string): Promise<ApiAnswer<Se
 export async function readClaims(api: ApiReach): Promise<ApiAnswer<readonly Claim[]>> {
   const answer = await askApi(api, 'get', apiPath(api.place, 'persistentvolumeclaims'), claimListSchema);
   return answer.kind === 'failed' ? answer : { kind: 'answered', value: answer.value.items };
+}
+
+export function claimsRemedy(failure: ApiFailure): string {
+  return requestRemedy(failure, 'ask for the right to list persistentvolumeclaims');
 }
 
 /** Returns a view that was asked for at most `maxAgeMs` ago. */

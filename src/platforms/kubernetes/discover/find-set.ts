@@ -5,15 +5,17 @@ import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import type { Address } from '../../../model/ensemble.js';
 import { type Checked, refuse } from '../../../model/fault.js';
 import { formatList } from '../../../model/wording.js';
+import type { CommandResult, Transport } from '../../../remote/transport.js';
+import type { HostReach } from '../../../servers/host/run-script.js';
 import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
 import {
   type FoundMember,
   memberOn,
   type MemberReading,
   membersIn,
-} from '../../zookeeper/discover/found-member.js';
-import { foundPorts } from '../../zookeeper/discover/complete-cluster.js';
-import { readServers } from '../../zookeeper/discover/read-servers.js';
+  foundPorts,
+} from '../../../servers/discover/found-member.js';
+import { readServers } from '../../../servers/discover/read-servers.js';
 import { cacheSecondsOn } from '../../../servers/read/name-cache.js';
 import { execTransport } from '../api/exec-transport.js';
 import { type ApiFailure, kubectlLine } from '../api/kubectl.js';
@@ -52,32 +54,49 @@ export async function findSet(
       `The StatefulSet ${place.statefulSet} has replicas: 0, so it has no members.`,
       'Start its pods with the chart.',
     );
-  let unread: string | undefined;
+  let why: Pick<FoundSet, 'unread' | 'isUnanswered'> = {};
   for (const container of candidates) {
-    const readings = await readContainers(file, view, container, signal);
+    const { transport, missed } = notingMisses(execTransport(place, container));
+    const readings = await readContainers({ transport, signal }, view, container);
     const members = membersIn(readings).filter(({ server }) => server.pid !== 0);
     const [model] = members;
     if (model !== undefined)
       return { ok: true, value: await withServers(file, view, container, { model, members }, signal) };
     // A container in a crash loop can end while it is read, which says nothing about its image.
-    const without = readings.filter((reading) => reading.kind === 'none');
-    unread ??= without.find(({ asked }) => !hasJustRestarted(view, asked, container))?.reason;
+    const without = readings
+      .filter((reading) => reading.kind === 'none')
+      .filter(({ asked }) => !hasJustRestarted(view, asked, container));
+    const silent = without.find(({ asked }) => missed.has(asked));
+    if (silent !== undefined) why = { unread: silent.reason, isUnanswered: true };
+    else if (why.unread === undefined) why = { unread: without[0]?.reason };
   }
   const found = {
     uid: view.set.metadata.uid,
     container: likely,
     pods: podsOf(view, []),
     servers: null,
-    unread,
+    ...why,
   };
   return { ok: true, value: { ...file, found } };
+}
+
+/** `missed` gets the hosts whose command had no answer. A missing right or shell is an answer. */
+function notingMisses(exec: Transport) {
+  const missed = new Map<string, CommandResult & { readonly kind: 'unknown' }>();
+  const run: Transport['run'] = async (host, command, options) => {
+    const result = await exec.run(host, command, options);
+    if (result.kind === 'unknown' && result.cause !== undefined && result.cause !== 'authentication')
+      missed.set(host, result);
+    return result;
+  };
+  return { transport: { ...exec, run }, missed };
 }
 
 function apiRemedy({ kubernetes: place }: SetFile, { cause }: ApiFailure): string {
   if (cause === 'not-found')
     return `Check the name and the namespace: ${kubectlLine(place, 'get', 'statefulsets')}`;
   if (cause === 'forbidden') return 'Log in, or ask for the Role that docs/how-to/kubernetes.md lists.';
-  return `Make this command work: ${kubectlLine(place, 'get', 'statefulset', place.statefulSet)}`;
+  return `Make this command work, or raise commandTimeout in the cluster file if it is only slow: ${kubectlLine(place, 'get', 'statefulset', place.statefulSet)}`;
 }
 
 function likelyFirst(containers: readonly PodContainer[]): readonly string[] {
@@ -91,14 +110,12 @@ function likelihoodOf({ name, ports }: PodContainer): number {
 }
 
 function readContainers(
-  { kubernetes: place }: SetFile,
+  hosts: HostReach,
   view: SetView,
   container: string,
-  signal: AbortSignal,
 ): Promise<readonly MemberReading[]> {
-  const transport = execTransport(place, container);
   const running = [...view.pods.keys()].filter((pod) => podState(view, pod, container).kind === 'runs');
-  return Promise.all(running.map(async (pod) => memberOn(await readServers({ transport, signal }, pod))));
+  return Promise.all(running.map(async (pod) => memberOn(await readServers(hosts, pod, []))));
 }
 
 async function withServers(
@@ -110,16 +127,17 @@ async function withServers(
 ): Promise<SetCluster> {
   const servers = serversLike(file, model);
   const found = { uid: view.set.metadata.uid, container, pods: podsOf(view, members), servers };
-  const hosts = {
-    cluster: siteOfSet({ ...file, found }),
-    transport: execTransport(file.kubernetes, container),
-    signal,
-  };
-  const seconds = await cacheSecondsOn(hosts, model.asked);
-  return {
-    ...file,
-    found: { ...found, servers: { ...servers, cacheSeconds: seconds === Infinity ? -1 : seconds } },
-  };
+  const cluster = siteOfSet({ ...file, found });
+  let unread: string | undefined;
+  for (const { asked } of members) {
+    const { transport, missed } = notingMisses(execTransport(file.kubernetes, container));
+    const seconds = await cacheSecondsOn({ cluster, transport, signal }, asked);
+    // After a timeout, `seconds` is only Java's default. A container that has crashed meanwhile must not prevent a recovery.
+    unread = [...missed.values()].find(({ cause }) => cause === 'timeout' || cause === 'stopped')?.reason;
+    const cacheSeconds = seconds === Infinity ? -1 : seconds;
+    if (unread === undefined) return { ...file, found: { ...found, servers: { ...servers, cacheSeconds } } };
+  }
+  return { ...file, found: { ...found, servers: null, unread, isUnanswered: true } };
 }
 
 /** None of them is a secret. */

@@ -8,8 +8,15 @@ import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { evictPod, evictionRemedy, orderedReadyFault } from '../actions/end-pod.js';
 import { secondPodName, trySecondPod } from '../actions/second-pod.js';
-import { type ApiReach, askApi, kubectlLine } from '../api/kubectl.js';
-import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
+import {
+  type ApiReach,
+  askApi,
+  kubectlLine,
+  type ApiFailure,
+  dryRunWords,
+  requestRemedy,
+} from '../api/kubectl.js';
+import { podsNamedIn, type SetView, wantedPods, claimsRemedy } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, isReady, isReleasable, podState } from '../observe/pod-state.js';
 import { recoveryHoldFault } from '../recovery/recovery-hold.js';
@@ -76,8 +83,7 @@ async function checkResize(
     ];
   if (added.length === 0) return [];
   const claims = await claimsOf(cluster, view, (pod) => added.includes(pod), signal);
-  if (claims.kind === 'failed')
-    return [hostFault('the StatefulSet', claims.reason, 'ask for the right to list persistentvolumeclaims')];
+  if (claims.kind === 'failed') return [hostFault('the StatefulSet', claims.reason, claimsRemedy(claims))];
   if (claims.value.length === 0) return [];
   return [
     hostFault(
@@ -114,9 +120,7 @@ async function checkStop(
   if (pod === undefined || (isRebuilt && !isReady(pod))) return [];
   const tried = await evictPod(api, pod, 'dry-run');
   if (tried.kind === 'answered' || (tried.cause === 'too-many-requests' && !isFirst)) return [];
-  return [
-    hostFault(address, `its eviction would fail: ${tried.reason}`, evictionRemedy(api.place, pod, tried)),
-  ];
+  return [hostFault(address, dryRunWords('its eviction', tried), evictionRemedy(api.place, pod, tried))];
 }
 
 export async function checkRebuild(
@@ -145,6 +149,15 @@ export async function checkRebuild(
     trySecondPod(cluster, pod, api),
     ...rights.map((right) => isAllowed(api, right)),
   ]);
+  const unanswered = allowed.find((answer) => typeof answer !== 'boolean');
+  if (unanswered !== undefined)
+    return [
+      hostFault(
+        address,
+        `the rights of your account can't be read: ${unanswered.reason}`,
+        requestRemedy(unanswered),
+      ),
+    ];
   const denied = rights
     .filter((_, index) => allowed[index] !== true)
     .map(({ verb, name, subresource }) => `${subresource ?? verb} ${name}`);
@@ -168,7 +181,7 @@ interface Right {
 export const accessReviewSchema = z.object({ status: z.object({ allowed: z.boolean() }) });
 
 /** Every account may ask this about itself. */
-async function isAllowed(api: ApiReach, right: Right): Promise<boolean> {
+async function isAllowed(api: ApiReach, right: Right): Promise<boolean | ApiFailure> {
   const resourceAttributes = { namespace: api.place.namespace, resource: 'pods', ...right };
   const review = {
     apiVersion: 'authorization.k8s.io/v1',
@@ -182,7 +195,7 @@ async function isAllowed(api: ApiReach, right: Right): Promise<boolean> {
     accessReviewSchema,
     review,
   );
-  return answer.kind === 'answered' && answer.value.status.allowed;
+  return answer.kind === 'answered' ? answer.value.status.allowed : answer;
 }
 
 function imageHints({ found }: SetCluster, view: SetView, pods: readonly Address[]): readonly HostProblem[] {

@@ -8,7 +8,7 @@ import { typedCommand } from '../../../model/shell-word.js';
 import { dataMounts } from '../actions/second-pod.js';
 import { kubectlLine, type ApiFailure } from '../api/kubectl.js';
 import type { Claim, Pod } from '../api/objects.js';
-import { readClaims } from '../api/read-set.js';
+import { readClaims, claimsRemedy } from '../api/read-set.js';
 import type { SetCluster, SetPlace } from '../cluster-file.js';
 import { hasHold } from '../observe/pod-state.js';
 
@@ -26,7 +26,7 @@ export async function checkClaims(
   if (answer.kind === 'answered')
     return pods.flatMap((pod) => deletedClaims(cluster, pod, answer.value, reader));
   if (answer.cause !== 'forbidden') return answer;
-  const remedy = 'ask for the right to list persistentvolumeclaims';
+  const remedy = claimsRemedy(answer);
   return pods.map(({ metadata }) => unchecked('deleted-claim', metadata.name, answer.reason, remedy));
 }
 
@@ -40,7 +40,7 @@ export async function claimFaults(
   if (answer.kind === 'answered')
     return pods.flatMap((pod) => deletedClaims(cluster, pod, answer.value, 'run')).map(defectFault);
   if (answer.cause === 'forbidden') return [];
-  return [hostFault('the StatefulSet', `the claims can't be read: ${answer.reason}`, 'make kubectl work')];
+  return [hostFault('the StatefulSet', `the claims can't be read: ${answer.reason}`, claimsRemedy(answer))];
 }
 
 /** Pure. */

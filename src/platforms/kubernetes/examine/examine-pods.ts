@@ -23,6 +23,7 @@ import { readMember, type ConfiguredMember, type ServerStarter } from '../../../
 import { settingFindings } from '../../../servers/examine/setting-checks.js';
 import { observeHost } from '../../../servers/read/observe-host.js';
 import { knownServer, serverView } from '../../../servers/site.js';
+import { requestRemedy } from '../api/kubectl.js';
 import { observePod, sameMomentMs } from '../observe/observe-pod.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { checkPodSteps } from './check-steps.js';
@@ -65,7 +66,7 @@ export async function examinePods(
     const lost = new Map(members.map((pod) => [pod, answer.reason]));
     return {
       ...withPlatformCheck(checked, request, lost),
-      problems: [hostFault('the StatefulSet', answer.reason, 'make kubectl work')],
+      problems: [hostFault('the StatefulSet', answer.reason, requestRemedy(answer))],
       used: [],
     };
   }

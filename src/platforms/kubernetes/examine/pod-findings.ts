@@ -9,7 +9,7 @@ import { formatList } from '../../../model/wording.js';
 import { knownErrorFinding, knownErrorIn } from '../../../servers/examine/causes.js';
 import { type ApiAnswer, kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
-import { podInName, readClaims, type SetView, wantedPods } from '../api/read-set.js';
+import { podInName, readClaims, type SetView, wantedPods, claimsRemedy } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import {
   hasHold,
@@ -162,9 +162,7 @@ export async function leftoverClaims(
   const used = [...wantedPods(view.set), ...view.pods.keys()];
   const answer = await claimsOf(cluster, view, (pod) => !used.includes(pod), signal);
   if (answer.kind === 'failed')
-    return [
-      unchecked('leftover-claim', null, answer.reason, 'ask for the right to list persistentvolumeclaims'),
-    ];
+    return [unchecked('leftover-claim', null, answer.reason, claimsRemedy(answer))];
   const left = answer.value;
   if (left.length === 0) return [];
   const seen = `no pod uses ${formatList(left)}. If the ensemble grows, new members start with those old data`;

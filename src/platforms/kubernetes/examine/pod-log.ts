@@ -4,26 +4,35 @@ import type { Address } from '../../../model/ensemble.js';
 import { localTransport } from '../../../remote/local.js';
 import { shellScript } from '../../../remote/shell-file.js';
 import { logErrorsLibrary } from '../../../servers/host/shell-report.js';
-import { type ApiReach, placeOptions, runKubectl } from '../api/kubectl.js';
+import { type ApiReach, placeOptions, runKubectl, type ApiAnswer } from '../api/kubectl.js';
 
 /** The gates of a run alone make a server log a thousand lines a minute. */
 const limits = ['--tail=5000', '--limit-bytes=4000000'];
 
 /**
- * The errors of the newest container that has written a log, which can have ended. Null: the log can't be read. A stopped
+ * The errors of the newest container that has written a log, which can have ended. A stopped
  * container runs no script, so log-errors.sh runs on this machine. Read-only.
  */
-export async function errorsInLog(
+export async function readLogErrors(
   { place, signal }: ApiReach,
   pod: Address,
   container: string,
-): Promise<readonly string[] | null> {
+): Promise<ApiAnswer<readonly string[]>> {
   const log = await runKubectl(
     [...placeOptions(place), 'logs', `pod/${pod}`, `--container=${container}`, ...limits],
     signal,
   );
-  if (log.kind === 'failed') return null;
+  if (log.kind === 'failed') return log;
   const script = shellScript(logErrorsLibrary, 'log_errors | tail -n 40');
   const end = await localTransport().run('', script, { stdin: log.value, timeoutMs: 10_000, signal });
-  return end.kind === 'exited' ? end.stdout.split('\n').filter((line) => line !== '') : null;
+  if (end.kind === 'unknown') return { kind: 'failed', cause: 'no-answer', reason: end.reason };
+  return { kind: 'answered', value: end.stdout.split('\n').filter((line) => line !== '') };
+}
+
+/** Like {@link readLogErrors}. Null: the log can't be read. */
+export async function errorsInLog(
+  ...asked: Parameters<typeof readLogErrors>
+): Promise<readonly string[] | null> {
+  const log = await readLogErrors(...asked);
+  return log.kind === 'answered' ? log.value : null;
 }

@@ -2,8 +2,8 @@
 
 import type { Remedy } from '../../../engine/contract/member-checks.js';
 import type { Address } from '../../../model/ensemble.js';
-import type { Cure } from '../../../servers/examine/cure.js';
-import type { FaultSubject, KnownMessage } from '../../../servers/examine/known-messages.js';
+import type { Cure, FaultSubject } from '../../../servers/examine/cure.js';
+import type { KnownMessage } from '../../../servers/examine/known-messages.js';
 import { rebuildRemedy } from '../../../servers/read/read-server.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { SetCluster } from '../cluster-file.js';
@@ -14,7 +14,7 @@ const enlarge = 'enlarge its claim, if the storage class allows that';
 const giveVolume = inChart('give the volume to the user of the container: set securityContext.fsGroup');
 
 /** What helps against a known error in the log of this pod. */
-export function remedyInPod(address: Address, { subject }: KnownMessage): Remedy {
+export function remedyInPod(address: Address, { subject }: Pick<KnownMessage, 'subject'>): Remedy {
   const remedies: Readonly<Record<FaultSubject, Remedy>> = {
     disk: `check its volume. If that is full, ${enlarge}`,
     owner: giveVolume,

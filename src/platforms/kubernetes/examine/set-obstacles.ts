@@ -11,6 +11,7 @@ import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, outdatedPods } from '../observe/pod-state.js';
 import { votingPods } from '../observe/set-hosts.js';
 import { type Resize, resizeObstacle } from './resize-obstacles.js';
+import { noAnswerRemedy } from '../api/kubectl.js';
 
 type SetRule = (cluster: SetCluster, view: SetView) => MemberFinding | null;
 
@@ -32,15 +33,18 @@ const operatorOwned: SetRule = (_, { set }) => {
   return memberFinding('operator-owned', null, seen, `make changes through the ${owner.kind} ${owner.name}`);
 };
 
-const unreadServers: SetRule = ({ found: { unread, container } }) =>
-  unread === undefined
-    ? null
+const unreadServers: SetRule = ({ found: { unread, isUnanswered, container } }) => {
+  if (unread === undefined) return null;
+  const seen = `no server was read in the container ${container}: ${unread}`;
+  return isUnanswered === true
+    ? memberFinding('no-answer', null, seen, noAnswerRemedy)
     : memberFinding(
         'no-shell',
         null,
-        `no server was read in the container ${container}: ${unread}`,
+        seen,
         'a change needs an image with /bin/sh, and the right to use pods/exec. If the server runs in another container, name that in kubernetes.container',
       );
+};
 
 /** The remedy for pods and server lists that do not fit. */
 export const sizeRemedy =

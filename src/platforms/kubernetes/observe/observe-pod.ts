@@ -1,10 +1,12 @@
 // The state of a member, from its pod and, while its container runs, from its files.
 
 import type { HostInstance, HostObservation, HostUnknown } from '../../../engine/contract/observation.js';
-import type { Address } from '../../../model/ensemble.js';
-import { type SetView, wantedPods } from '../api/read-set.js';
+import { type Address, addressesIn } from '../../../model/ensemble.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import type { SetCluster } from '../cluster-file.js';
+import { type SetView, wantedPods, podInName } from '../api/read-set.js';
 import { hasHold, hasOldTemplate, isReleasable, podState } from './pod-state.js';
-import type { SetHosts } from './set-hosts.js';
+import { type SetHosts, votingPods } from './set-hosts.js';
 
 /** The observations of one snapshot begin within this time. */
 export const sameMomentMs = 50;
@@ -20,6 +22,16 @@ export async function observePod<Observed extends HostObservation>(
   // A container in a crash loop can end between the answer of the API and the command.
   const hasBroken = first.kind === 'unknown' && (first.cause === 'lost' || first.cause === 'unreachable');
   return hasBroken ? observeOnce(hosts, address, signal, readFiles) : first;
+}
+
+/** If no server was read, the ids and full names of the pods are guesses. A list of exactly the voting pods then contradicts nothing. */
+export function withComparableList(cluster: SetCluster, service: ServiceObservation): ServiceObservation {
+  if (cluster.found.servers !== null || service.ensemble === null) return service;
+  const listed = service.ensemble.map(({ address }) => podInName(cluster.kubernetes.statefulSet, address));
+  const voters = addressesIn(votingPods(cluster));
+  // Only its pod tells who has a name such as 0.0.0.0.
+  const fits = listed.length === voters.length && listed.every((pod) => pod === null || voters.includes(pod));
+  return fits ? { ...service, ensemble: null } : service;
 }
 
 function podInstance(view: SetView, address: Address): HostInstance {
@@ -63,7 +75,7 @@ async function observeOnce<Observed extends HostObservation>(
       if (found.servers === null)
         return {
           ...unknown,
-          obstacle: 'script-failed',
+          obstacle: found.isUnanswered === true ? 'no-answer' : 'script-failed',
           reason: found.unread ?? 'its server has only just started',
         };
       const files = await readFiles();

@@ -16,11 +16,11 @@ import {
 } from '../../../servers/recovery/check-target.js';
 import type { AnsweringHost } from '../../../servers/recovery/host-state.js';
 import { deletePod } from '../actions/end-pod.js';
-import { kubectlLine } from '../api/kubectl.js';
+import { kubectlLine, dryRunWords, requestRemedy } from '../api/kubectl.js';
 import type { SetView } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { checkRebuild } from '../examine/check-steps.js';
-import { errorsInLog } from '../examine/pod-log.js';
+import { readLogErrors } from '../examine/pod-log.js';
 import { setObstacles, sizeRemedy } from '../examine/set-obstacles.js';
 import { awaitedBefore, hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
 import { votingPods } from '../observe/set-hosts.js';
@@ -132,7 +132,7 @@ export async function requestFaults(
       const tried = await deletePod(api, pod, 'dry-run');
       return tried.kind === 'answered'
         ? []
-        : [hostFault(address, `its deletion would fail: ${tried.reason}`, 'correct what kubectl reports')];
+        : [hostFault(address, dryRunWords('its deletion', tried), requestRemedy(tried))];
     }),
   );
   return faults.flat();
@@ -145,6 +145,42 @@ function checkPath({ address, service }: AnsweringHost): readonly HostProblem[] 
   return [hostFault(address, `its client port can't be reached: ${service.evidence}`, remedy)];
 }
 
+/** Why a container that has crashed could do so with new data too. Read-only. */
+export async function crashFaults(
+  { hosts, signal }: SetWork,
+  view: SetView,
+  address: Address,
+  causes: Parameters<typeof loggedCauses>[2],
+): Promise<readonly HostProblem[]> {
+  const { found, kubernetes: place } = hosts;
+  const state = podState(view, address, found.container);
+  if (state.kind !== 'crashed') return [];
+  if (state.isOutOfMemory || state.container !== found.container)
+    return [
+      hostFault(
+        address,
+        `${state.reason}. New data need not change that`,
+        'correct that in the chart. If its data are the cause, add --ignore-logs',
+      ),
+    ];
+  const log = await readLogErrors({ place, signal }, address, state.container);
+  if (log.kind === 'failed' && log.cause === 'no-answer')
+    return [
+      hostFault(
+        address,
+        `its log was not read: ${log.reason}`,
+        `${requestRemedy(log)}. To go on without the log, add --ignore-logs`,
+      ),
+    ];
+  const errors = log.kind === 'answered' ? log.value : [];
+  return loggedCauses(
+    address,
+    { name: 'the log of its container', errors },
+    causes,
+    () => 'correct that in the chart',
+  );
+}
+
 /** Whether each new pod could start with these data. Read-only. */
 export async function newPodProblems(
   { hosts, signal }: SetWork,
@@ -152,37 +188,18 @@ export async function newPodProblems(
   survivors: readonly AnsweringHost[],
   source: { readonly content: DiskContent; readonly ignoresLogs: boolean },
 ): Promise<readonly HostProblem[]> {
-  const { cluster, found, kubernetes: place } = hosts;
+  const { cluster } = hosts;
   const reach = { ...hosts, signal };
   const { causes, hints } = lastingCauses(reach, source);
   // A second pod has no zoo.cfg.
   const zooCfg = survivors.find(({ server }) => server.files !== null)?.server.files?.zooCfg.text ?? '';
-  const ofLog = async (address: Address): Promise<readonly HostProblem[]> => {
-    const state = podState(view, address, found.container);
-    if (state.kind !== 'crashed' || source.ignoresLogs) return [];
-    if (state.isOutOfMemory || state.container !== found.container)
-      return [
-        hostFault(
-          address,
-          `${state.reason}. New data need not change that`,
-          'correct that in the chart. If its data are the cause, add --ignore-logs',
-        ),
-      ];
-    const errors = (await errorsInLog({ place, signal }, address, state.container)) ?? [];
-    return loggedCauses(
-      address,
-      { name: 'the log of its container', errors },
-      causes,
-      () => 'correct that in the chart',
-    );
-  };
   const ofPods = await Promise.all(
     survivors.map(async (host) => [
       ...checkPath(host),
       ...checkClientPort(host),
       ...checkSpace(host, source.content),
       ...lacksSnapshot(reach, host, zooCfg, source.content),
-      ...(await ofLog(host.address)),
+      ...(source.ignoresLogs ? [] : await crashFaults({ hosts, signal }, view, host.address, causes)),
     ]),
   );
   const old = [...view.pods.keys()].filter((address) => hasOldTemplate(view, address));

@@ -10,6 +10,7 @@ import type { Pod } from '../api/objects.js';
 import { hasHold, holdingRun, podState } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { podOf, throughSecondPods } from '../actions/pod-disk-site.js';
+import { requestRemedy } from '../api/kubectl.js';
 
 /** The StatefulSet of some work of a recovery, until `signal` stops that. */
 export interface SetWork {
@@ -45,7 +46,7 @@ export function heldDisks(hosts: SetHosts): (run: string) => Transport {
   const started = new Map<Address, Promise<Unfinished | null>>();
   const open = async (run: string, address: Address, signal: AbortSignal): Promise<Unfinished | null> => {
     const answer = await hosts.view(signal, holdCheckMs);
-    if (answer.kind === 'failed') return failed(answer.reason, 'make kubectl work');
+    if (answer.kind === 'failed') return failed(answer.reason, requestRemedy(answer));
     const pod = answer.value.pods.get(address);
     const state = podState(answer.value, address, hosts.found.container);
     if (pod === undefined || state.kind !== 'held' || !isHeldBy(pod, run))

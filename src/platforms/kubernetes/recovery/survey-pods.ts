@@ -30,6 +30,7 @@ import { claimFaults } from '../examine/deleted-claims.js';
 import { hasHold, holdingRun, holdKey, podState } from '../observe/pod-state.js';
 import { newPodProblems, orderProblems, setFaults, requestFaults } from './check-pods.js';
 import { type DiskReaders, type SetWork, withDiskReaders } from './pod-disks.js';
+import { requestRemedy } from '../api/kubectl.js';
 
 interface Surveyor extends Required<SetWork> {
   readonly platform: Platform;
@@ -51,7 +52,7 @@ export async function surveyPods(
     };
   const answer = await set.hosts.view(set.signal, 0);
   if (answer.kind === 'failed')
-    return unready([hostFault('the StatefulSet', answer.reason, 'make kubectl work')]);
+    return unready([hostFault('the StatefulSet', answer.reason, requestRemedy(answer))]);
   const view = answer.value;
   const ofSet = [
     ...(await claimFaults(set.hosts, [...view.pods.values()], set.signal)),

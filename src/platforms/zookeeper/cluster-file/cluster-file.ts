@@ -7,7 +7,12 @@ import { addressSettingsSchema, allNames } from '../../../servers/addresses/addr
 import { parseClusterDocument, readDocument } from '../../../cluster-file/cluster-document.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
 import { type HostPlaces, valueAt } from '../../../cluster-file/plain-hosts.js';
-import { clusterName, notifySchema, sshSchema } from '../../../cluster-file/cluster-keys.js';
+import {
+  clusterName,
+  notifySchema,
+  sshSchema,
+  commandTimeoutSchema,
+} from '../../../cluster-file/cluster-keys.js';
 import type { SettingValue } from '../../../servers/site.js';
 import { address, commandsSchema, hostKeys, pathsKeys, pathsSchema } from './host-keys.js';
 import { contradictionsIn, membersWithoutHost, withHosts } from './contradictions.js';
@@ -71,6 +76,7 @@ const clusterKeys = z.strictObject({
   serverListCommand: z.string().min(1).optional(),
   /** A shell command on this machine that moves the name or address of a member to another machine. */
   moveHook: z.string().min(1).optional(),
+  commandTimeout: commandTimeoutSchema.optional(),
   notify: notifySchema.optional(),
   clients: addressSettingsSchema
     .refine(

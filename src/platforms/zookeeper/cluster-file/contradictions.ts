@@ -8,6 +8,7 @@ import {
   sameEnsemble,
   sortedEnsemble,
 } from '../../../model/ensemble.js';
+import { notFoundPath } from '../../../servers/site.js';
 import type { PlannedHost } from '../../contract/live-cluster.js';
 import type { ClusterHost } from './host-keys.js';
 
@@ -111,7 +112,8 @@ export function acceptsHosts({ hosts: [first], transport }: KnownHosts): boolean
  * of the first host.
  */
 export function withHosts<Part extends KnownHosts>(cluster: Part, planned: readonly PlannedHost[]): Part {
-  const [first] = cluster.hosts;
+  const models = cluster.hosts.filter(({ paths }) => paths?.configuration !== notFoundPath);
+  const [first] = models;
   if (first === undefined || !acceptsHosts(cluster)) return cluster;
   const known = (address: Address | null): ClusterHost | undefined =>
     cluster.hosts.find((host) => host.address === address);
@@ -120,7 +122,13 @@ export function withHosts<Part extends KnownHosts>(cluster: Part, planned: reado
     // After a move, the entry of the member describes the new machine. So that machine must fit it from the start.
     const moved = isMove === true && replaces !== null ? { takesOver: replaces } : {};
     return [
-      { ...(known(replaces) ?? first), address, otherAddresses: undefined, aliases: undefined, ...moved },
+      {
+        ...(models.find((host) => host.address === replaces) ?? first),
+        address,
+        otherAddresses: undefined,
+        aliases: undefined,
+        ...moved,
+      },
     ];
   });
   const kept = cluster.hosts.filter((host) => !further.some(({ address }) => address === host.address));

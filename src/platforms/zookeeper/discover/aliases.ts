@@ -7,7 +7,8 @@ import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { runHostScript, type HostReach } from '../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../servers/host/shell-report.js';
-import { type FoundMember, type FoundServer } from './found-member.js';
+import type { FoundMember } from '../../../servers/discover/found-member.js';
+import type { FoundServer } from './listed-servers.js';
 
 const resolveNames = shellFile(new URL('./shell/resolve-names.sh', import.meta.url), ['names']);
 

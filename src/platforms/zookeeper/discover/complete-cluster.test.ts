@@ -6,8 +6,8 @@ import { parseGivenFile } from '../cluster-file/given-file.js';
 import { hostView } from '../observe/host-view.js';
 import { contradictions } from '../examine/file-faults.js';
 import { resolvedCluster } from './complete-cluster.js';
-import { type FoundMember, memberOn } from './found-member.js';
-import type { ServerProcess } from '../managers/server-process.js';
+import { type FoundMember, memberOn } from '../../../servers/discover/found-member.js';
+import type { ServerProcess } from '../../../servers/discover/server-process.js';
 
 const list = 'server.1=zk1:2888:3888\nserver.2=zk2:2889:3889\nserver.3=zk3:2888:3888\n';
 

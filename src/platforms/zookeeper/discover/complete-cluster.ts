@@ -11,7 +11,7 @@ import type { Address } from '../../../model/ensemble.js';
 import type { Checked, Fault } from '../../../model/fault.js';
 import { capital } from '../../../model/wording.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
-import type { SettingValue } from '../../../servers/site.js';
+import { type SettingValue, notFoundPath } from '../../../servers/site.js';
 import type { FindEarlierFiles } from '../../contract/live-cluster.js';
 import { skippingTransport } from '../../contract/skip-unreachable.js';
 import { transportFor } from '../../../servers/connections/transport-for.js';
@@ -26,29 +26,31 @@ import { type Aliases, findAliases } from './aliases.js';
 import { withEarlierFacts } from './earlier-facts.js';
 import { secureClient } from '../../../servers/access/client-access.js';
 import {
-  aloneOrNone,
   type FoundMember,
-  type FoundServer,
   type MemberReading,
   memberOn,
   membersIn,
-  plainPort,
-  preferRunning,
-  serversOf,
-} from './found-member.js';
-import { readServers } from './read-servers.js';
+  foundPorts,
+} from '../../../servers/discover/found-member.js';
+import { readServers } from '../../../servers/discover/read-servers.js';
+import { aloneOrNone, type FoundServer, preferRunning, serversOf, witnesses } from './listed-servers.js';
+import { besideOthers, findStoppedServer, type StoppedServer } from './stopped-server.js';
 import { rewriteFault } from './settings-writer.js';
-import { refusingCommands, commandsFor, detectService } from '../managers/registry.js';
+import { refusingCommands, commandsFor, detectService, serviceManagers } from '../managers/registry.js';
 import { connectorOver } from '../../../servers/connections/cluster-connector.js';
 
 /** The members, and all servers that they list. */
 export interface FoundEnsemble {
   /** Whether `members` run. Otherwise all known members are stopped, and only their files are known. */
   readonly isRunning: boolean;
-  /** In the order of the server list. */
+  /** In the order of the server list, then the unlisted ones. */
   readonly members: ReadonlyMap<Address, FoundMember>;
   readonly servers: readonly FoundServer[];
   readonly aliases: Aliases;
+  /** What the hosts of the other servers have, if they answer. */
+  readonly stopped: ReadonlyMap<Address, StoppedServer>;
+  /** Members of the cluster file that `servers` lacks under any name. */
+  readonly unlisted: readonly Address[];
   /** Hosts without a usable answer. */
   readonly silent: readonly Extract<MemberReading, { readonly kind: 'none' }>[];
 }
@@ -121,36 +123,113 @@ export async function findEnsemble(hosts: HostReach, given: GivenCluster): Promi
   const { ensemble, hosts: listed, paths } = given;
   const named = [...new Set([...ensemble, ...listed].map(({ address }) => address))];
   const configuration = paths.configuration?.includes('{') === true ? undefined : paths.configuration;
+  const filed = ensemble.map(({ address }) => address);
+  const onHosts = new Map<Address, FoundMember>();
   const readMembers = (addresses: readonly Address[]): Promise<readonly MemberReading[]> =>
     Promise.all(
       addresses.map(async (address) => {
-        const found = memberOn(await readServers(hosts, address, configuration), configuration);
-        const reading = aloneOrNone(
-          found,
-          ensemble.map((member) => member.address),
+        const found = memberOn(
+          await readServers(hosts, address, serviceManagers, configuration),
+          configuration,
         );
+        if (found.kind === 'member') onHosts.set(address, found.member);
+        const reading = aloneOrNone(found, filed);
         return reading.kind === 'member' ? withVersion(given, reading, hosts) : reading;
       }),
     );
   const first = await readMembers(named);
-  const known = serversOf(membersIn(preferRunning(first)), named);
+  const known = serversOf(witnesses(first, filed), named);
   const further = known.map(({ address }) => address).filter((address) => !named.includes(address));
-  const readings = preferRunning([...first, ...(await readMembers(further))]);
+  const all = [...first, ...(await readMembers(further))];
+  const readings = preferRunning(all);
   const members = membersIn(readings);
-  const servers = serversOf(members, named);
-  return {
+  const servers = serversOf(witnesses(all, filed), named);
+  const aliases = await findAliases(hosts, members, servers);
+  const addresses = servers.map(({ address }) => address);
+  const otherNames = filed.filter((address) => !addresses.includes(address));
+  const ofServers = servers.flatMap(({ id, address }) => {
+    const shares = sharesMachine(given, address);
+    const isOfOther = (one: FoundMember): boolean =>
+      shares && one.id !== id && members.some((other) => other !== one && isSameServer(one, other));
+    const member =
+      members.find((one) => one.asked === address && !isOfOther(one)) ??
+      // The operator can know a host by another name than the members do.
+      members.find(
+        (one) => one.id === id && (shares || (otherNames.includes(one.asked) && !onHosts.has(address))),
+      );
+    return member === undefined ? [] : [[address, member] as const];
+  });
+  const unlisted = otherNames.filter((name) => {
+    const own = onHosts.get(name);
+    const ofListed = addresses.flatMap((address) => onHosts.get(address) ?? []);
+    const isAlias =
+      [...aliases.values(), ...listed.map((host) => host.aliases ?? [])].flat().includes(name) ||
+      (own !== undefined &&
+        [...ofListed, ...ofServers.map(([, one]) => one)].some((one) => isSameServer(one, own)));
+    return !isAlias && !sharesMachine(given, name);
+  });
+  const ofUnlisted = members.flatMap((one) =>
+    unlisted.includes(one.asked) ? [[one.asked, one] as const] : [],
+  );
+  const found: FoundEnsemble = {
     isRunning: members.some(({ server }) => server.pid !== 0),
-    members: new Map(
-      servers.flatMap(({ id, address }) => {
-        const member =
-          members.find(({ asked }) => asked === address) ?? members.find((found) => found.id === id);
-        return member === undefined ? [] : [[address, member] as const];
-      }),
-    ),
+    members: new Map([...ofServers, ...ofUnlisted]),
     servers,
-    aliases: await findAliases(hosts, members, servers),
+    aliases,
+    stopped: new Map(),
+    unlisted,
     silent: readings.filter((reading) => reading.kind === 'none'),
   };
+  return { ...found, stopped: await stoppedServers(hosts, given, found, onHosts) };
+}
+
+function isSameServer({ server: one }: FoundMember, { server: other }: FoundMember): boolean {
+  return (['pid', 'myid', 'text', 'listChangedAt'] as const).every((key) => one[key] === other[key]);
+}
+
+function sharesMachine({ transport }: GivenCluster, address: Address): boolean {
+  return transport === 'local' || isLoopback(address);
+}
+
+/** Looks for each listed server that has not described itself, unless the cluster file says where its files are. */
+async function stoppedServers(
+  reach: HostReach,
+  given: GivenCluster,
+  found: FoundEnsemble,
+  onHosts: ReadonlyMap<Address, FoundMember>,
+): Promise<FoundEnsemble['stopped']> {
+  const [model, ...further] = found.members.values();
+  if (model === undefined) return new Map();
+  const sought = found.servers.filter(
+    ({ address }) =>
+      !found.members.has(address) &&
+      !namesFiles(given, address) &&
+      !found.silent.some(({ asked, isUnreachable }) => asked === address && isUnreachable),
+  );
+  const results = sought.map(async ({ id, address }) => {
+    const server = await findStoppedServer(reach, {
+      address,
+      id,
+      own: onHosts.get(address),
+      others: [model, ...further],
+      sharesMachine: sharesMachine(given, address),
+      clusterWith: (member) => {
+        const cluster = completedWith(given, '', {
+          ...found,
+          stopped: new Map([[address, { kind: 'found', member }]]),
+        });
+        return cluster.ok ? cluster.value : null;
+      },
+    });
+    return [address, server] as const;
+  });
+  return new Map(await Promise.all(results));
+}
+
+function namesFiles({ hosts, paths }: GivenCluster, address: Address): boolean {
+  const own = hosts.find((host) => host.address === address);
+  const namesData = own?.directory !== undefined || paths.dataDirectory?.includes('{address}') === true;
+  return own?.paths !== undefined || (paths.configuration?.includes('{') === true && namesData);
 }
 
 /** Asks the server for its version if its files don't tell it. */
@@ -174,10 +253,10 @@ async function withVersion(
   return version === null ? reading : { ...reading, member: { ...member, server: { ...server, version } } };
 }
 
-/** The complete cluster. What the file says has priority. A host whose server is down is like `model`. */
+/** The complete cluster. What the file says has priority. A blank or lost host is like that of a new member: like `model`. */
 export function resolvedCluster(
   given: GivenCluster,
-  { members, servers, aliases }: FoundEnsemble,
+  { members, servers, aliases, stopped, unlisted }: FoundEnsemble,
   model: FoundMember,
 ): Checked<Cluster> {
   const voters = servers.flatMap(({ id, address, role }) =>
@@ -185,19 +264,23 @@ export function resolvedCluster(
   );
   const listed = given.ensemble.flatMap(({ id, address }) => (id === undefined ? [] : [{ id, address }]));
   const usual = hostOf(given, model);
-  const addresses = new Set([...servers, ...given.hosts, ...listed].map(({ address }) => address));
+  const named = given.ensemble.filter(({ id, address }) => id !== undefined || unlisted.includes(address));
+  const addresses = new Set([...servers, ...given.hosts, ...named].map(({ address }) => address));
   const usualPorts = foundPorts(given, model, model.id);
   const hosts = [...addresses].map((address): ClusterHost => {
     const known = members.get(address);
-    const member = known ?? model;
+    const sought = stopped.get(address);
+    const member = known ?? (sought?.kind === 'found' ? sought.member : model);
     // Only this machine reaches a container there.
     const place = given.transport === 'local' && known?.server.ownNetwork;
     const own = given.hosts.find((host) => host.address === address);
     const id = servers.find((server) => server.address === address)?.id ?? null;
     const values = hostOf(given, member);
+    const isBeside = known === undefined && id !== null && isBesideModel(given, address, model);
+    const server = sought ?? (isBeside ? besideOthers : null);
     const { paths, commands, directory } =
-      known === undefined && id !== null && isBesideModel(given, address, model)
-        ? withoutServer(values)
+      server?.kind === 'not-found'
+        ? withoutServer(server.reason, namesFiles(given, address) ? values : nowhere)
         : values;
     const ports = id === null ? usualPorts : foundPorts(given, member, id);
     const portOf = (key: keyof Ports): number | undefined =>
@@ -236,10 +319,16 @@ function isBesideModel(given: GivenCluster, address: Address, { server }: FoundM
   return server.pid !== 0 && isLoopback(address) && given.commands === undefined;
 }
 
-function withoutServer(values: HostValues): HostValues {
+const nowhere = {
+  directory: notFoundPath,
+  paths: { configuration: notFoundPath, dataDirectory: notFoundPath },
+};
+
+function withoutServer(reason: string, values: Omit<HostValues, 'commands'>): HostValues {
   const unknown = {
-    reason: 'its server was not found, and other members run on the same machine',
-    remedy: 'start it by hand, or write `paths` and `commands` for this host into the cluster file',
+    reason: `its server was not found: ${reason}`,
+    remedy:
+      'write `paths` and `commands` for this host under `hosts` into the cluster file, or start it by hand if it has its data',
   };
   return { ...values, commands: refusingCommands(unknown, { running: 'exit 1', enabled: 'exit 1' }) };
 }
@@ -276,26 +365,6 @@ function hostOf(
       },
     },
     commands: commands ?? { ...found, unknown },
-  };
-}
-
-/** The ports of the server with this id. `member`: that server, or one that lists it. */
-export function foundPorts(
-  given: Pick<GivenCluster, 'security'> & {
-    readonly zookeeper: Partial<Record<keyof Ports, number | undefined>>;
-  },
-  { asked, settings, servers }: FoundMember,
-  id: number | null,
-): Ports {
-  const own = servers.find((server) => server.id === id) ?? servers[0];
-  const [address] = own?.addresses ?? [];
-  const [plain, secure] = [plainPort(asked, settings, own?.client ?? null), settings.get('secureClientPort')];
-  const client = given.security?.authorityFile === undefined ? (plain ?? secure) : (secure ?? plain);
-  const { clientPort, quorumPort, electionPort } = given.zookeeper;
-  return {
-    clientPort: clientPort ?? Number(client ?? 2181),
-    quorumPort: quorumPort ?? address?.quorumPort ?? 2888,
-    electionPort: electionPort ?? address?.electionPort ?? 3888,
   };
 }
 

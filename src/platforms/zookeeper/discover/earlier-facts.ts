@@ -21,7 +21,7 @@ import { hostView } from '../observe/host-view.js';
 import { type ObservedServer, observeHost } from '../../../servers/read/observe-host.js';
 import type { ClusterHost } from '../cluster-file/host-keys.js';
 import { detectService } from '../managers/registry.js';
-import type { FoundMember } from './found-member.js';
+import type { FoundMember } from '../../../servers/discover/found-member.js';
 import { rewriteFault } from './settings-writer.js';
 
 /** What the files of the stopped servers tell by themselves. */

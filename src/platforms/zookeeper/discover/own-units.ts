@@ -4,12 +4,12 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import { findServer, systemdLibrary } from '../../../servers/discover/libraries.js';
 import { printed, readHost } from '../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../servers/host/shell-report.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostView } from '../observe/host-view.js';
-import { findServer } from '../managers/commands.js';
-import { systemdLibrary, unitService } from '../managers/systemd.js';
+import { unitService } from '../managers/systemd.js';
 
 const findUnitsFile = shellFile(new URL('./shell/find-units.sh', import.meta.url), ['zoo_cfg']);
 

@@ -5,8 +5,10 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import { startTimeLibrary } from '../../../servers/discover/read-servers.js';
 import { serverLibrary } from '../../../servers/host/shell-report.js';
-import { rewriteFault, startTimeLibrary } from './settings-writer.js';
+import { serviceManagers } from '../managers/registry.js';
+import { rewriteFault } from './settings-writer.js';
 
 const [beganAt, dataSince] = [1_700_000_000.5, 1_600_000_000];
 
@@ -39,8 +41,8 @@ test.each([
   utimesSync(snapshot, changedAt, changedAt);
   const script = shellScript(
     serverLibrary,
-    shellFile(new URL('./shell/say-file.sh', import.meta.url))({}),
-    shellFile(new URL('./shell/read-named-files.sh', import.meta.url), [
+    shellFile(new URL('../../../servers/discover/shell/say-file.sh', import.meta.url))({}),
+    shellFile(new URL('../../../servers/discover/shell/read-named-files.sh', import.meta.url), [
       'dynamic_file',
       'list_file',
       'data_folder',
@@ -69,7 +71,7 @@ test('a script below runit writes the file after the start began', async () => {
   const began = Number(
     execFileSync('sh', [
       '-c',
-      shellScript(serverLibrary, startTimeLibrary, `began_at "$1" ''`),
+      shellScript(serverLibrary, startTimeLibrary(serviceManagers), `began_at "$1" ''`),
       'sh',
       `${pid}`,
     ]),

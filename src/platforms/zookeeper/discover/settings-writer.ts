@@ -2,17 +2,8 @@
 // list. The evidence is the time of the file. The text of a start script can't tell: it can call others.
 
 import { basename } from 'node:path';
-import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
-import { serviceManagers } from '../managers/registry.js';
-import type { ServerProcess } from '../managers/server-process.js';
+import type { ServerProcess } from '../../../servers/discover/server-process.js';
 import { writesItsList } from '../../../servers/zoo-cfg/server-files.js';
-
-const startTimeFile = shellFile(new URL('./shell/start-time.sh', import.meta.url), ['supervisors']);
-
-/** The shell function `began_at`, which tells {@link ServerProcess.beganAt}. */
-export const startTimeLibrary: ShellPart = startTimeFile({
-  supervisors: serviceManagers.flatMap(({ parentCommand }) => parentCommand ?? []),
-});
 
 /** A start script writes the file within this time. A later change is that of an operator. */
 const startSeconds = 60;

@@ -10,7 +10,8 @@ import { ownersOf } from '../../../servers/read/owners.js';
 import { detectService } from '../managers/registry.js';
 import type { DetectedService } from '../managers/service-manager.js';
 import type { FoundEnsemble } from './complete-cluster.js';
-import { type FoundMember, hasData, plainPort } from './found-member.js';
+import { type FoundMember, plainPort } from '../../../servers/discover/found-member.js';
+import { hasData } from './listed-servers.js';
 import { rewriteFault } from './settings-writer.js';
 
 /** The text of the file. `command`: the command line that writes it. */
@@ -186,7 +187,7 @@ export function openQuestions({ members, silent, servers, isRunning }: FoundEnse
           : [
               `${address}: ${fault.reason}. Before a change, ${fault.remedy ?? 'write the key `commands` into the file'}.`,
             ]),
-        ...(listed.has(asked)
+        ...(listed.has(asked) || asked === address
           ? []
           : [
               `${address}: the members know ${asked} by this address. \`ssh ${address} true\` must work too.`,

@@ -1,9 +1,9 @@
 // The examination of a plain ensemble: its members, the hosts that will get a server, and what a plan needs.
 
 import type { Examination, ExamRequest } from '../../../engine/contract/examination.js';
-import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
-import { type Address, addressesIn } from '../../../model/ensemble.js';
+import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { isPlainRestart } from '../../../planner/work/stage-work.js';
 import { checkMembers, type CheckedMembers } from '../../../servers/examine/check-members.js';
@@ -81,14 +81,13 @@ export const plainRules: readonly EnsembleRule<PlainMember>[] = [
   settingFindings,
 ];
 
-async function checkPlainMembers(
+function checkPlainMembers(
   hosts: ClusterHosts,
   request: ExamRequest,
   observeOnce: (address: Address) => ReturnType<typeof observeHost>,
   observeService: (address: Address) => Promise<ServiceObservation>,
 ): Promise<CheckedMembers<PlainMember>> {
-  const notFound = new Map<Address, MemberFinding>();
-  const checked = await checkMembers<PlainMember>(
+  return checkMembers<PlainMember>(
     {
       ...hosts,
       reach: clientReach(hosts.cluster),
@@ -97,14 +96,6 @@ async function checkPlainMembers(
       readMember: async (service, look) => {
         const { address } = service;
         const observed = await (look === 'first' ? observeOnce(address) : observeHost(hosts, address));
-        if (
-          observed.kind === 'observed' &&
-          !observed.running &&
-          (await hasFilesOfOther(hosts, address, observeOnce))
-        ) {
-          notFound.set(address, notFoundFinding(address));
-          return { kind: 'unknown', address, obstacle: 'no-answer', reason: 'its files are not known' };
-        }
         return observed.kind === 'unknown'
           ? observed
           : await readPlainMember(hosts, service, observed, request);
@@ -114,33 +105,6 @@ async function checkPlainMembers(
       rules: plainRules,
     },
     request,
-  );
-  const { checks } = checked;
-  return { ...checked, checks: { ...checks, findings: [...notFound.values(), ...checks.findings] } };
-}
-
-/** Whether the paths of this member are those of a server that runs on the same machine. Discovery assumes them for a stopped one. */
-async function hasFilesOfOther(
-  { cluster }: ClusterHosts,
-  address: Address,
-  observe: (address: Address) => ReturnType<typeof observeHost>,
-): Promise<boolean> {
-  const own = hostView(cluster, address);
-  if (cluster.transport !== 'local' || own?.container !== null) return false;
-  const others = addressesIn(cluster.ensemble).filter(
-    (other) => other !== address && hostView(cluster, other)?.configurationPath === own.configurationPath,
-  );
-  return (await Promise.all(others.map(observe))).some((host) => host.kind === 'observed' && host.running);
-}
-
-function notFoundFinding(address: Address): MemberFinding {
-  const seen =
-    'it is stopped, and the cause is not known: only a running server shows which files on this machine are its own';
-  return memberFinding(
-    'cause-unknown',
-    address,
-    seen,
-    `write \`paths\` for ${address} under \`hosts\` into the cluster file`,
   );
 }
 

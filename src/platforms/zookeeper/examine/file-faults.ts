@@ -10,7 +10,7 @@ import { isByReconfiguration } from '../../../planner/work/stage-work.js';
 import { hostListed } from '../../../servers/site.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { type HostView, hostView } from '../observe/host-view.js';
-import { plainPort } from '../discover/found-member.js';
+import { plainPort } from '../../../servers/discover/found-member.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';
 import { isSettingOn } from '../../../servers/read/read-server.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';

@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
+import { bootLibrary } from '../../../servers/discover/libraries.js';
 import {
   lackingSpace,
   lackWords,
@@ -17,7 +18,6 @@ import { shellFile } from '../../../remote/shell-file.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { hostScript } from '../../../servers/read/host-script.js';
 import type { HostView } from '../observe/host-view.js';
-import { bootLibrary } from '../managers/by-hand.js';
 import { requiredCommands } from '../managers/service-manager.js';
 import { formatList } from '../../../model/wording.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';

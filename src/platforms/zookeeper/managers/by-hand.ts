@@ -8,12 +8,13 @@ import { basename, dirname } from 'node:path';
 import { hasSecret } from '../../../model/secrets.js';
 import { formatList } from '../../../model/wording.js';
 import { quote } from '../../../remote/quote.js';
-import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { commandOf, findServer, bootLibrary } from '../../../servers/discover/libraries.js';
 import { overwrittenVariables } from '../../../servers/read/next-options.js';
-import { commandOf, copyRemedy, findServer, processCommands, readyCommand, sameShell } from './commands.js';
+import { copyRemedy, processCommands, readyCommand, sameShell } from './commands.js';
 import { exampleCommands } from './example-commands.js';
 import { initScriptLibrary } from './init-script.js';
-import { type ServerProcess, variableIn } from './server-process.js';
+import { type ServerProcess, variableIn } from '../../../servers/discover/server-process.js';
 import {
   knownService,
   type DetectedService,
@@ -21,18 +22,13 @@ import {
   type UnknownService,
   unknownService,
 } from './service-manager.js';
-import { systemdLibrary } from './systemd.js';
 
-const findBootFile = shellFile(new URL('./shell/find-boot.sh', import.meta.url));
 const switchBootFile = shellFile(new URL('./shell/switch-boot.sh', import.meta.url), ['zoo_cfg']);
 const javaReadyFile = shellFile(new URL('./shell/java-ready.sh', import.meta.url), [
   'server_path',
   'java_program',
   'jars',
 ]);
-
-/** The shell functions that find what starts a server after a reboot, whatever started the running one. */
-export const bootLibrary: ShellPart = [systemdLibrary, findBootFile({})];
 
 /** How an operator started a server. */
 interface ManualStart {

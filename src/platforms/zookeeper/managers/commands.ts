@@ -4,26 +4,12 @@
 // single word in braces: it writes `$name`, never `${name}`.
 
 import { quote } from '../../../remote/quote.js';
-import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
-import type { ServerProcess } from './server-process.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { commandOf } from '../../../servers/discover/libraries.js';
+import type { ServerProcess } from '../../../servers/discover/server-process.js';
 import type { ServiceCommands } from './service-manager.js';
 
-const processesFile = shellFile(new URL('./shell/server-processes.sh', import.meta.url));
-const findServerFile = shellFile(new URL('./shell/find-server.sh', import.meta.url), ['zoo_cfg']);
 const stoppedServiceFile = shellFile(new URL('./shell/stopped-service.sh', import.meta.url));
-
-/** The shell functions that find the processes of servers, whatever started them. */
-export const processLibrary: ShellPart = processesFile({});
-
-/** The text of a command that is made of `.sh` files. */
-export function commandOf(...parts: readonly ShellPart[]): string {
-  return shellScript(...parts).trim();
-}
-
-/** The command `running` for the server with this `zoo.cfg`, outside of containers. */
-export function findServer(configuration: string): string {
-  return commandOf(processLibrary, findServerFile({ zoo_cfg: configuration }));
-}
 
 /** A probe that calls this function of stopped-service.sh, if the server is stopped. */
 export function stoppedProbe(name: 'runit_services' | 'supervised_programs'): string {

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { shellScript } from '../../../remote/shell-file.js';
-import { containerCommands, containerLibrary } from './container.js';
+import { containerLibrary } from '../../../servers/discover/libraries.js';
+import { containerCommands } from './container.js';
 
 /** As `systemctl show` prints a unit. */
 function unit(name: string, command: string, folder = '', state = 'enabled'): string {

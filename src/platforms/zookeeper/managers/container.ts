@@ -2,10 +2,11 @@
 
 import { formatList } from '../../../model/wording.js';
 import { quote } from '../../../remote/quote.js';
-import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import { commandOf } from '../../../servers/discover/libraries.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import { commandOf, readyCommand } from './commands.js';
-import type { ServerProcess } from './server-process.js';
+import { readyCommand } from './commands.js';
+import type { ServerProcess } from '../../../servers/discover/server-process.js';
 import {
   type Container,
   type DetectedService,
@@ -16,11 +17,7 @@ import {
 } from './service-manager.js';
 import { unitService } from './systemd.js';
 
-const findContainerFile = shellFile(new URL('./shell/find-container.sh', import.meta.url));
 const podmanFile = shellFile(new URL('./shell/podman.sh', import.meta.url));
-
-/** The shell functions `container_of` and `starter_of`, with which discovery reads a container. */
-export const containerLibrary: ShellPart = findContainerFile({});
 
 /** Recognizes every server in a container, also those that a run can't change. */
 export const containers: ServiceManager = {

@@ -3,8 +3,9 @@
 import { basename } from 'node:path';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
-import { commandOf, copyRemedy, findServer, processCommands, readyCommand, sameShell } from './commands.js';
-import type { ServerProcess } from './server-process.js';
+import { commandOf, findServer } from '../../../servers/discover/libraries.js';
+import { copyRemedy, processCommands, readyCommand, sameShell } from './commands.js';
+import type { ServerProcess } from '../../../servers/discover/server-process.js';
 import { knownService, type ServiceCommands, type ServiceManager } from './service-manager.js';
 
 const initScriptFile = shellFile(new URL('./shell/init-script.sh', import.meta.url));

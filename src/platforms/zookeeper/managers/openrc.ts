@@ -2,8 +2,9 @@
 
 import { basename } from 'node:path';
 import { quote } from '../../../remote/quote.js';
-import { copyRemedy, findServer, processCommands, readyCommand } from './commands.js';
-import { type ServerProcess, variableIn } from './server-process.js';
+import { findServer } from '../../../servers/discover/libraries.js';
+import { copyRemedy, processCommands, readyCommand } from './commands.js';
+import { type ServerProcess, variableIn } from '../../../servers/discover/server-process.js';
 import { knownService, type ServiceCommands, type ServiceManager } from './service-manager.js';
 
 /** Recognizes a server by a script for `openrc-run`. Other scripts belong to init-script.ts. */

@@ -1,14 +1,8 @@
 // Servers that runit runs.
 
 import { quote } from '../../../remote/quote.js';
-import {
-  copyRemedy,
-  findServer,
-  processCommands,
-  readyCommand,
-  stoppedProbe,
-  stoppedService,
-} from './commands.js';
+import { findServer } from '../../../servers/discover/libraries.js';
+import { copyRemedy, processCommands, readyCommand, stoppedProbe, stoppedService } from './commands.js';
 import { knownService, type ServiceCommands, type ServiceManager } from './service-manager.js';
 
 /**

@@ -4,7 +4,7 @@
 import type * as z from 'zod';
 import type { ContainerName } from '../../../servers/site.js';
 import type { commandsSchema } from '../cluster-file/host-keys.js';
-import type { ServerProcess } from './server-process.js';
+import type { ServerProcess } from '../../../servers/discover/server-process.js';
 
 /** The key `commands` of the cluster file. */
 export type ServiceCommands = z.infer<typeof commandsSchema>;

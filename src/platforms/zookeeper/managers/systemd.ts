@@ -1,15 +1,10 @@
 // Servers that a systemd unit runs.
 
 import { quote } from '../../../remote/quote.js';
-import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
-import { commandOf, copyRemedy, findServer, processCommands, readyCommand } from './commands.js';
-import type { ServerProcess } from './server-process.js';
+import { commandOf, findServer, systemdLibrary } from '../../../servers/discover/libraries.js';
+import { copyRemedy, processCommands, readyCommand } from './commands.js';
+import type { ServerProcess } from '../../../servers/discover/server-process.js';
 import type { KnownService, ServiceManager } from './service-manager.js';
-
-const systemdFile = shellFile(new URL('./shell/systemd.sh', import.meta.url));
-
-/** The shell functions that find, enable and disable units. */
-export const systemdLibrary: ShellPart = systemdFile({});
 
 /** Recognizes a server by its control group. */
 export const systemd: ServiceManager = {

@@ -6,6 +6,7 @@
 
 : "${enabled_command?}"  # `commands.enabled` of the cluster file.
 : "${always_read_boot?}" # yes: run that command also for a running server. It can be slow.
+: "${counted_port?}"     # Count the connections to this port of the server. Empty: do not.
 : "${working_folder?}"   # Where a relative dynamicConfigFile begins. Empty if that is not known.
 : "${has_dynamic_name?}" # no: this script reads dynamicConfigFile from zoo.cfg.
 : "${dynamic_name?}"     # With `has_dynamic_name`: the value of dynamicConfigFile, or empty if there is none.
@@ -40,6 +41,9 @@ esac
 if alive; then
   say process "$(process_name "$pid")"
   tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline" | sed -n 's/^-Dzookeeper\.admin\./option=admin./p'
+  # The state 01 is ESTABLISHED. Linux can skip a line while other connections change, so each table is read twice.
+  [ -z "$counted_port" ] || say learners "$(cat "/proc/$pid/net/"tcp* "/proc/$pid/net/"tcp* 2>/dev/null |
+    awk -v port="$(printf ':%04X$' "$counted_port")" '$4 == "01" && $2 ~ port && !seen[$3]++ { n++ } END { print n + 0 }')"
 else
   say process ''
 fi

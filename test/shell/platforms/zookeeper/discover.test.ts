@@ -6,12 +6,9 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import {
-  commandOf,
-  findServer,
-  processLibrary,
-} from '../../../../src/platforms/zookeeper/managers/commands.js';
-import { readServers } from '../../../../src/platforms/zookeeper/discover/read-servers.js';
+import { serviceManagers } from '../../../../src/platforms/zookeeper/managers/registry.js';
+import { commandOf, findServer, processLibrary } from '../../../../src/servers/discover/libraries.js';
+import { readServers } from '../../../../src/servers/discover/read-servers.js';
 import { localTransport } from '../../../../src/remote/local.js';
 
 const { signal } = new AbortController();
@@ -54,7 +51,7 @@ test.each([
   const pid = await new Promise<number>((resolve) => child.stdout.once('data', (id) => resolve(Number(id))));
 
   expect(await runs()).toMatchObject({ status: 0, stdout: `${pid}\n` });
-  expect(await readServers({ transport, signal }, 'zk7', configuration)).toMatchObject({
+  expect(await readServers({ transport, signal }, 'zk7', serviceManagers, configuration)).toMatchObject({
     kind: 'read',
     servers: [
       {
@@ -74,7 +71,7 @@ test.each([
 });
 
 async function idsAt(address: string): Promise<readonly string[]> {
-  const host = await readServers({ transport, signal }, address);
+  const host = await readServers({ transport, signal }, address, serviceManagers);
   return host.kind === 'read' ? host.servers.map(({ myid }) => myid).sort() : [];
 }
 
@@ -130,7 +127,12 @@ test('a server that ends while it is described does not count as running', async
   const pidsWith = async (first: string): Promise<readonly number[]> => {
     const run: typeof transport.run = (address, script, options) =>
       transport.run(address, first + script, options);
-    const host = await readServers({ transport: { ...transport, run }, signal }, 'zk7', configuration);
+    const host = await readServers(
+      { transport: { ...transport, run }, signal },
+      'zk7',
+      serviceManagers,
+      configuration,
+    );
     return host.kind === 'read' ? host.servers.map(({ pid }) => pid) : expect.fail(host.reason);
   };
   expect(await pidsWith('')).toEqual([child.pid]);

@@ -2,7 +2,7 @@
 # Read-only. `answerSchema` in read-resources.ts explains each key.
 
 . ../../../../servers/read/shell/host.sh
-. ../../managers/shell/find-boot.sh
+. ../../../../servers/discover/shell/find-boot.sh
 . ../../../../servers/read/shell/as-server.sh
 . ../../../../servers/examine/shell/space.sh
 : "${account?}"       # The account that runs the other members' servers. Empty if it is not known.

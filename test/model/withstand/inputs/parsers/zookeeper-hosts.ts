@@ -2,6 +2,8 @@
 
 import { findingsIn } from '../../../../../src/engine/contract/verdict.js';
 import { examineMasters, masterDisk } from '../../../../../src/platforms/dcos/examine/examine-masters.js';
+import { serversOf } from '../../../../../src/platforms/zookeeper/discover/listed-servers.js';
+import { findStoppedServer } from '../../../../../src/platforms/zookeeper/discover/stopped-server.js';
 import { plainRules } from '../../../../../src/platforms/zookeeper/examine/examine-ensemble.js';
 import { readPlainMember } from '../../../../../src/platforms/zookeeper/examine/plain-member.js';
 import {
@@ -15,9 +17,13 @@ import { ruleVerdicts } from '../../../../../src/servers/examine/rules.js';
 import { parseSocketAddress } from '../../../../../src/servers/host/socket-address.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { withContainerNames } from '../../../../../src/platforms/zookeeper/discover/container-name.js';
-import { memberOn, serversOf } from '../../../../../src/platforms/zookeeper/discover/found-member.js';
-import { readServers } from '../../../../../src/platforms/zookeeper/discover/read-servers.js';
-import { commandsFor, detectService } from '../../../../../src/platforms/zookeeper/managers/registry.js';
+import { memberOn } from '../../../../../src/servers/discover/found-member.js';
+import { readServers } from '../../../../../src/servers/discover/read-servers.js';
+import {
+  commandsFor,
+  detectService,
+  serviceManagers,
+} from '../../../../../src/platforms/zookeeper/managers/registry.js';
 import { clientReach, hostView } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
 import { lackingOptions } from '../../../../../src/platforms/zookeeper/observe/java-options.js';
 import { javaOptions } from '../../../../../src/servers/read/java-options.js';
@@ -31,6 +37,7 @@ import { readServerList } from '../../../../../src/servers/zoo-cfg/server-list.j
 import { judgeGrowth } from '../../../../../src/platforms/zookeeper/examine/growth-faults.js';
 import { javaFaults } from '../../../../../src/platforms/zookeeper/examine/upgrade-faults.js';
 import { quote } from '../../../../../src/remote/quote.js';
+import { serverProcess } from '../../../../support/zookeeper/server-process.js';
 import { linesOf, type Parser, reporting } from '../parser.js';
 import { whyNotServing } from '../../../../../src/servers/examine/causes.js';
 import { withOwnUnits } from '../../../../../src/platforms/zookeeper/discover/own-units.js';
@@ -257,7 +264,7 @@ export const zookeeperParsers: readonly Parser[] = [
       linesOf(...Object.entries({ ...common, ...own }).map((pair) => pair.join('='))),
     ),
     parse: async (text) => {
-      const reading = memberOn(await readServers(reporting(text), 'a'));
+      const reading = memberOn(await readServers(reporting(text), 'a', serviceManagers));
       if (reading.kind === 'none') return reading;
       const { server } = reading.member;
       // The next scripts have these addresses.
@@ -431,6 +438,27 @@ export const zookeeperParsers: readonly Parser[] = [
     files: inZookeeper('discover/container-name'),
     seeds: [linesOf('container=zk4 zookeeper:3.8', 'container=web nginx')],
     parse: (text) => withContainerNames(hostsWith(text), ['a']),
+  },
+  {
+    name: 'stopped containers of a host',
+    files: inZookeeper('discover/stopped-server'),
+    seeds: [
+      linesOf(
+        'container=docker|zk|always|host||/data=/d',
+        'starter=',
+        'words=/conf/zoo.cfg',
+        'unit=zk.service',
+      ),
+    ],
+    parse: (text) =>
+      findStoppedServer(reporting(text), {
+        address: 'a',
+        id: 2,
+        own: undefined,
+        others: [{ asked: 'b', server: serverProcess(), settings: new Map(), id: 1, servers: [] }],
+        sharesMachine: false,
+        clusterWith: () => hostsWith(text).cluster,
+      }),
   },
   {
     name: 'data files and free space',

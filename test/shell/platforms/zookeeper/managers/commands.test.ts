@@ -8,9 +8,13 @@ import { addAttributes, attributesOf, hasAttributeTools } from '../../../../supp
 import { serverProcess } from '../../../../support/zookeeper/server-process.js';
 import { localTransport } from '../../../../../src/remote/local.js';
 import { commandsSchema } from '../../../../../src/platforms/zookeeper/cluster-file/host-keys.js';
-import { readServers } from '../../../../../src/platforms/zookeeper/discover/read-servers.js';
-import { commandsFor, detectService } from '../../../../../src/platforms/zookeeper/managers/registry.js';
-import type { ServerProcess } from '../../../../../src/platforms/zookeeper/managers/server-process.js';
+import { readServers } from '../../../../../src/servers/discover/read-servers.js';
+import {
+  commandsFor,
+  detectService,
+  serviceManagers,
+} from '../../../../../src/platforms/zookeeper/managers/registry.js';
+import type { ServerProcess } from '../../../../../src/servers/discover/server-process.js';
 
 function run(command: string): number | null {
   return spawnSync('sh', ['-c', command]).status;
@@ -79,7 +83,7 @@ function installation(): string {
 
 async function serversOf(folder: string): Promise<readonly ServerProcess[]> {
   const hosts = { transport: localTransport(), signal: new AbortController().signal };
-  const found = await readServers(hosts, 'localhost', join(folder, 'config/zoo.cfg'));
+  const found = await readServers(hosts, 'localhost', serviceManagers, join(folder, 'config/zoo.cfg'));
   if (found.kind !== 'read') throw new Error(found.reason);
   return found.servers.filter(({ pid }) => pid !== 0);
 }

@@ -1,6 +1,6 @@
 # Finds out when the start of a server began. A file that changed soon afterwards was written by that start.
 
-. ../../../../servers/host/shell/server.sh
+. ../../host/shell/server.sh
 : "${supervisors?}" # A list. A process whose command line has one of these texts is a supervisor.
 
 # is_supervisor COMMAND_LINE

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
-import { type FoundMember, memberOn, preferRunning, serversOf } from './found-member.js';
-import type { ServerProcess } from '../managers/server-process.js';
+import { serverProcess } from '../../../test/support/zookeeper/server-process.js';
+import { preferRunning, serversOf } from '../../platforms/zookeeper/discover/listed-servers.js';
+import { type FoundMember, memberOn } from './found-member.js';
+import type { ServerProcess } from './server-process.js';
 
 function reading(address: string, ...servers: readonly ServerProcess[]) {
   return memberOn({ kind: 'read', address, account: 'root', sudo: 'no', servers });

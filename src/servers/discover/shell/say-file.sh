@@ -1,6 +1,6 @@
 # Reports files whose bytes need not be UTF-8.
 
-. ../../../../servers/host/shell/output.sh
+. ../../host/shell/output.sh
 
 # say_file KEY FILE
 # Prints the first 200 kB of FILE in Base64, as the text of KEY. It is empty if FILE can't be read.

@@ -2,7 +2,7 @@
 // recognize their servers by it.
 
 import * as z from 'zod';
-import { printed } from '../../../servers/host/run-script.js';
+import { printed } from '../host/run-script.js';
 
 /** Seconds since 1970; 0 if the host does not tell them. */
 const time = printed.text.transform(Number);

@@ -12,10 +12,10 @@
 
 # shellcheck disable=SC3013 # dash, bash and BusyBox have -ef.
 
-. ../../managers/shell/server-processes.sh
-. ../../managers/shell/find-container.sh
-. ../../managers/shell/find-boot.sh
-. ../../../../servers/read/shell/owner-signs.sh
+. ./server-processes.sh
+. ./find-container.sh
+. ./find-boot.sh
+. ../../read/shell/owner-signs.sh
 . ./say-file.sh
 . ./start-time.sh
 : "${only?}"           # Describes only the server with this zoo.cfg. Empty: any server.

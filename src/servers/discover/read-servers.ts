@@ -1,25 +1,17 @@
 // Reads the ZooKeeper servers of a host: their processes, their files, and what could have started them.
 
-import type { HostUnknown } from '../../../engine/contract/observation.js';
-import type { Address } from '../../../model/ensemble.js';
-import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { runHostScript, byKey, type HostReach, readHost } from '../../../servers/host/run-script.js';
-import { serverLibrary } from '../../../servers/host/shell-report.js';
-import { bootLibrary } from '../managers/by-hand.js';
-import { processLibrary } from '../managers/commands.js';
-import { containerLibrary } from '../managers/container.js';
-import { ownerSignsLibrary } from '../../../servers/read/owners.js';
-import { serviceManagers } from '../managers/registry.js';
-import {
-  filesSchema,
-  type ProcessFacts,
-  processSchema,
-  type ServerProcess,
-} from '../managers/server-process.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import { startTimeLibrary } from './settings-writer.js';
+import type { HostUnknown } from '../../engine/contract/observation.js';
+import type { Address } from '../../model/ensemble.js';
+import { shellFile, shellScript, type ShellPart } from '../../remote/shell-file.js';
+import { runHostScript, byKey, type HostReach, readHost } from '../host/run-script.js';
+import { serverLibrary } from '../host/shell-report.js';
+import { ownerSignsLibrary } from '../read/owners.js';
+import { bootLibrary, processLibrary, containerLibrary } from './libraries.js';
+import { filesSchema, type ProcessFacts, processSchema, type ServerProcess } from './server-process.js';
+import { settingsIn } from '../zoo-cfg/properties.js';
 
 const sayFile = shellFile(new URL('./shell/say-file.sh', import.meta.url));
+const startTimeFile = shellFile(new URL('./shell/start-time.sh', import.meta.url), ['supervisors']);
 const describeServer = shellFile(new URL('./shell/describe-server.sh', import.meta.url), [
   'only',
   'manager_probes',
@@ -46,19 +38,27 @@ export type HostServers =
     }
   | { readonly kind: 'unknown'; readonly address: Address; readonly reason: string };
 
+/** How the script recognizes a service manager. */
+interface ManagerSigns {
+  readonly name: string;
+  readonly probe?: string;
+  readonly parentCommand?: string;
+}
+
 const timeoutMs = 15_000;
 
 /**
  * Reads all servers that run, or only the one with this `zoo.cfg`. If none runs, reads the files of a stopped
- * server. Read-only, at most 30 s. Never throws.
+ * server. Read-only. Never throws.
  */
 export async function readServers(
   hosts: HostReach,
   address: Address,
+  managers: readonly ManagerSigns[],
   configuration?: string,
 ): Promise<HostServers> {
-  const script = serversScript(address, configuration ?? '');
-  const answer = await runHostScript(hosts, address, script, { timeoutMs });
+  const script = serversScript(address, managers, configuration ?? '');
+  const answer = await runHostScript(hosts, address, script, { timeoutMs, isBrief: true });
   if (answer.kind === 'unknown') return { kind: 'unknown', address, reason: answer.reason };
   const { lines, values } = answer;
   const starts = [...lines.entries()].filter(([, [key]]) => key === 'pid').map(([index]) => index);
@@ -105,12 +105,17 @@ async function withFiles(
   return { ...server, ...known, dynamicName, listPath, data, user: server.pid === 0 ? owner : server.user };
 }
 
-function serversScript(address: Address, configuration: string): string {
-  const probes = serviceManagers.flatMap(({ name, probe }) => (probe === undefined ? [] : [name, probe]));
+function serversScript(address: Address, managers: readonly ManagerSigns[], configuration: string): string {
+  const probes = managers.flatMap(({ name, probe }) => (probe === undefined ? [] : [name, probe]));
   return shellScript(
-    [serverLibrary, processLibrary, containerLibrary, bootLibrary, startTimeLibrary, sayFile({})],
+    [serverLibrary, processLibrary, containerLibrary, bootLibrary, startTimeLibrary(managers), sayFile({})],
     ownerSignsLibrary,
     describeServer({ only: configuration, manager_probes: probes }),
     readAllServers({ asked: address }),
   );
+}
+
+/** The shell function `began_at`, which tells {@link ServerProcess.beganAt}. */
+export function startTimeLibrary(managers: readonly ManagerSigns[]): ShellPart {
+  return startTimeFile({ supervisors: managers.flatMap(({ parentCommand }) => parentCommand ?? []) });
 }

@@ -1,7 +1,7 @@
 # Reads the files that the zoo.cfg of a server names. Read-only.
 # `filesSchema` in managers/server-process.ts explains each key. All paths are those on the host.
 
-. ../../../../servers/host/shell/server.sh
+. ../../host/shell/server.sh
 . ./say-file.sh
 : "${dynamic_file?}" # dynamicConfigFile, or empty.
 : "${list_file?}"    # The file with the server list: dynamicConfigFile, or else zoo.cfg.
