@@ -55,10 +55,10 @@ test.skipIf(whyNoHosts() !== null)(
       first,
       `set -e; docker rename zookeeper own
 docker exec --user 1000 own touch ${emptyLog}
-docker exec own sed -i 's|^exec|[ ! -e ${emptyLog} ] \\|\\| sleep 8; &|' /docker-entrypoint.sh
+docker exec own sed -i 's|^exec|[ ! -e ${emptyLog} ] \\|\\| sleep 20; &|' /docker-entrypoint.sh
 docker restart own`,
     );
-    await expect.poll(status, { timeout: 60_000 }).toMatch(/EOFException|log\.900000001/);
+    expect(await status()).toContain('the transaction 0x900000001');
     const rebuilt = await lab.cli(
       'apply',
       '--cluster',

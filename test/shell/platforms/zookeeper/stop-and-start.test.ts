@@ -65,6 +65,14 @@ describe('stop, start and fence', () => {
     expect(await fake.platform.perform(fence, actionContext(never))).toMatchObject({ kind: 'done' });
   });
 
+  test('fence stops a member that was down, and that its service manager has started since the gate', async () => {
+    const fake = fakePlatform();
+    runningMember(fake, '10.0.0.1');
+    const context = { ...actionContext(never), mayHaveRestarted: true };
+    const outcome = await fake.platform.perform({ kind: 'fence', address: '10.0.0.1' }, context);
+    expect(outcome).toMatchObject({ kind: 'done' });
+  });
+
   test('fence ends the restart of a crashed server', async () => {
     const { platform, home } = fakePlatform({ commands: { stop: 'rm -f {directory}/restart' } });
     put(join(home('10.0.0.1'), 'restart'), '');
