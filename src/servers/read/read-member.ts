@@ -47,6 +47,8 @@ export const startSchema = z.object({
   hasIdFile: printed.flag.optional(),
   /** `LoadState` of its unit. Empty without a unit. */
   unitState: printed.text.default(''),
+  /** Environment files of its unit that our account can't read. */
+  hiddenFile: printed.texts,
   /** Programs, jars and environment files of the running server that no longer exist, each with a file that still names it. */
   gone: printed.texts.transform((lines) =>
     lines.map((line) => ({

@@ -11,6 +11,14 @@ export function startFindings(member: PlainMember): readonly MemberFinding[] {
     ...programFindings(member),
     ...addressFindings(member, isSettingOn(member, 'quorumListenOnAllIPs')),
     ...rightFindings(member),
+    ...member.start.hiddenFile.map((path) =>
+      unchecked(
+        'options-fail',
+        member.address,
+        `${member.start.user} can't read ${path}, so the options of its next start are not known`,
+        'set ssh.sudo in the cluster file',
+      ),
+    ),
   ];
 }
 

@@ -18,6 +18,18 @@ missing_environment_files() {
   done
 }
 
+# Prints the files that this account can't read, or can't look for.
+hidden_environment_files() {
+  environment_files | while IFS= read -r pattern; do
+    IFS=
+    for match in $pattern; do
+      above=$match
+      until [ -e "$above" ]; do above=$(dirname "$above"); done
+      if [ "$above" = "$match" ]; then [ -r "$match" ]; else [ -x "$above" ]; fi || printf '%s\n' "$match"
+    done
+  done
+}
+
 # Reads such a file, and prints a line NAME="VALUE" for each variable that systemd sets (systemd.exec(5)). Only whole lines
 # are comments, so `X="a" # b` has the value `a# b`. A line with `export` sets nothing. `$NAME` is not expanded: such a word
 # is printed as `_NAME`, so that no reader takes it for a variable.

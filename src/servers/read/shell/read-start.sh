@@ -114,5 +114,6 @@ if [ -n "$pid" ] && [ -z "$container_name" ]; then
   unit_program=$(printf '%s\n' "$unit_facts" | sed -n 's/^ExecStart={ path=\(\/[^;]*\) ; .*/\1/p' | head -n 1)
   [ -z "$unit_program" ] || [ -x "$unit_program" ] || say gone "$unit_program|$unit"
   missing_environment_files | while IFS= read -r file; do say gone "$file|$unit"; done
+  hidden_environment_files | while IFS= read -r file; do say hiddenFile "$file"; done
   say_gone 2>/dev/null
 fi

@@ -27,7 +27,11 @@ function call(path: readonly string[], args: readonly unknown[]): unknown {
     if (length === 0) throw new Error('the test has ended');
     chunks.push(chunk.subarray(0, length));
   }
-  const answer: unknown = JSON.parse(Buffer.concat(chunks).toString());
+  const answer: unknown = JSON.parse(
+    Buffer.concat(chunks).toString(),
+    (_, value: { mapEntries?: [unknown, unknown][] } | null) =>
+      value?.mapEntries === undefined ? value : new Map(value.mapEntries),
+  );
   const parts: readonly unknown[] = Array.isArray(answer) ? answer : [];
   const [isPromise, value] = parts;
   return isPromise === true ? Promise.resolve(value) : value;

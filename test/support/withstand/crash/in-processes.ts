@@ -49,7 +49,7 @@ async function session(program: string, trial: Trial, command: Order['command'])
       const { path, args } = JSON.parse(line) as { path: readonly string[]; args: readonly unknown[] };
       const port = path.reduce<unknown>((object, key): unknown => Reflect.get(Object(object), key), ports);
       const result: unknown = typeof port === 'function' ? Reflect.apply(port, null, args) : null;
-      channel.write(`${JSON.stringify([result instanceof Promise, await result])}\n`);
+      channel.write(`${JSON.stringify([result instanceof Promise, await result], withMaps)}\n`);
     }
   } catch (error) {
     child.kill('SIGKILL');
@@ -61,4 +61,9 @@ async function session(program: string, trial: Trial, command: Order['command'])
   await gone;
   if (end === undefined) throw new Error(`the engine's process has ended with status ${child.exitCode}`);
   return end;
+}
+
+/** JSON has no maps. */
+function withMaps(_: string, value: unknown): unknown {
+  return value instanceof Map ? { mapEntries: [...value] } : value;
 }

@@ -107,7 +107,7 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the marks, the backups and the free space of a host',
-    files: ['platforms/zookeeper/recovery/read-hosts'],
+    files: ['servers/recovery/host-state'],
     seeds: [
       'claimedBy=20261227-102559-769c\nreplacedBy=\ndataSpace=64 9000 99999 99 ext4 /d\nlogSpace=65 9000 99999 99 ext4 /l\ndataFilesSpace=64 9000 99999 99 ext4 /d/version-2\nlogFilesSpace=66 90 99999 99 ext4 /l/version-2\nbackup=r1',
     ],
@@ -127,7 +127,7 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the checksum of a sent file',
-    files: ['platforms/zookeeper/recovery/copy-data'],
+    files: ['servers/recovery/copy-data'],
     seeds: ['checksum=4294967295 65536\n'],
     parse: (stderr) => sentIn({ kind: 'exited', status: 0, stdout: '', stderr }, 'a', 'log.1'),
   },
