@@ -24,6 +24,8 @@ const containersSchema = z.object({
   starter: printed.texts,
   words: printed.texts,
   unit: printed.texts,
+  /** Programs that have not listed their containers. */
+  silent: printed.texts,
 });
 
 /** Those of the official image, of Bitnami's and of Confluent's. */
@@ -103,7 +105,11 @@ export async function findStoppedServer(reach: HostReach, sought: SoughtMember):
   if (names.length === 0 && best?.isOfOther !== true && engines.unit.length > 0)
     return { kind: 'not-found', reason: `${formatList(engines.unit)} creates its container only at a start` };
   if (best !== undefined) return { kind: 'found', member: best.member };
-  return sharesMachine ? besideOthers : { kind: 'blank' };
+  if (sharesMachine) return besideOthers;
+  const [silent] = engines.silent;
+  return silent === undefined
+    ? { kind: 'blank' }
+    : { kind: 'not-found', reason: `\`${silent} ps\` has failed, or has taken more than 5 s` };
 }
 
 /** Each container, with each path that its `zoo.cfg` can have. */

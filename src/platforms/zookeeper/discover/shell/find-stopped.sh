@@ -5,8 +5,12 @@
 
 for engine in docker podman; do
   command -v "$engine" >/dev/null 2>&1 || continue
-  for candidate in $("$engine" ps --all --no-trunc --format '{{.ID}} {{.Names}} {{.Image}} {{.Command}}' 2>/dev/null |
-    grep -iE 'zoo|zk' | cut -d ' ' -f 1 | head -n 10); do
+  # A question would make systemd start the daemon, and with it each container that has a restart policy.
+  [ "$engine" != docker ] || grep -qs '^dockerd' /proc/[0-9]*/comm || continue
+  # shellcheck disable=SC2016 # The inner shell expands it.
+  listed=$(timeout 5 sh -c 'exec "$@"' sh "$engine" ps --all --no-trunc --format '{{.ID}} {{.Names}} {{.Image}} {{.Command}}' 2>/dev/null) ||
+    say silent "$engine"
+  for candidate in $(printf '%s\n' "$listed" | grep -iE 'zoo|zk' | cut -d ' ' -f 1 | head -n 10); do
     described=$(echo "$candidate" | container_of -)
     [ -n "$described" ] || continue
     say container "$described"
