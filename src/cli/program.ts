@@ -11,6 +11,7 @@ import {
   type GlobalOptions,
   type Terminal,
   monitorFormats,
+  commonFormats,
 } from './terminal/terminal.js';
 import { commit, version } from '../operations/version.js';
 
@@ -93,7 +94,7 @@ export async function buildProgram(
     .helpCommand('help [command]', 'Print the help of a command')
     .addOption(
       new Option('-o, --output <format>', 'format')
-        .choices(['text', 'json', 'markdown', 'html', ...monitorFormats])
+        .choices([...commonFormats, ...monitorFormats])
         .default('text'),
     )
     .option('--no-color', 'disable colours')

@@ -2,6 +2,7 @@
 
 import type { Argument, Command, Option } from 'commander';
 import { newestReleases } from '../../model/change/upgrade.js';
+import { commonFormats } from '../terminal/terminal.js';
 
 /** Marks for paths, which the shell completes. */
 const paths: Readonly<Record<string, string>> = { file: ':file', plan: ':file', folder: ':folder' };
@@ -30,6 +31,7 @@ export async function offersFor(
   const name = labelOf(taker);
   if (name === 'run') return listRuns(home);
   if (option?.long === '--upgrade-to') return newestReleases;
+  if (option?.long === '--output' && command.name() !== 'status') return commonFormats;
   return taker.argChoices ?? [paths[name] ?? []].flat();
 }
 

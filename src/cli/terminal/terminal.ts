@@ -72,10 +72,12 @@ export function processTerminal(): Terminal {
   };
 }
 
+export const commonFormats = ['text', 'json', 'markdown', 'html'] as const;
+
 /** Only `status` has these. */
 export const monitorFormats = ['prometheus', 'nagios'] as const;
 
-export type OutputFormat = 'text' | 'json' | 'markdown' | 'html' | (typeof monitorFormats)[number];
+export type OutputFormat = (typeof commonFormats | typeof monitorFormats)[number];
 
 export interface GlobalOptions {
   readonly output: OutputFormat;
