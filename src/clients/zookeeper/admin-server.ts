@@ -41,6 +41,8 @@ export function adminUrl(address: string, { port, isSecure }: AdminPlace, comman
 interface AdminAnswers {
   readonly monitor: Parsed<MonitorAnswer> | null;
   readonly configuration: Parsed<ConfigurationAnswer> | null;
+  /** Another command has got its answer, so no firewall is the cause. */
+  readonly isMonitorLost?: true;
 }
 
 /** `Commands.runCommand`: the same sentence as for a four-letter word. */
@@ -120,11 +122,13 @@ export async function queryAdminServer(
   },
 ): Promise<AdminAnswers> {
   const { isSecure, clientPort } = place;
+  const silent = new Set<string>();
   const runCommand = async <T>(command: string, schema: z.ZodType<T>): Promise<Parsed<T> | null> => {
     const parsed = schema.transform((value) => ({ kind: 'parsed', value }) as const);
     const url = adminUrl(address, place, command);
     const limits = { ...options, authority: options.tls, maxBytes: 4 * 1024 * 1024 };
     const answer = await (options.ask ?? requestJson)(url, z.union([notServing, parsed]), limits);
+    if (answer.kind === 'silent') silent.add(command);
     return answer.kind === 'answered' ? answer.value : null;
   };
   const first = runCommand('configuration', configurationSchema);
@@ -143,6 +147,7 @@ export async function queryAdminServer(
   const ensemble = read?.kind === 'read' && read.voters.length > 0 ? read.voters : null;
   return {
     monitor,
+    ...(silent.has('monitor') && { isMonitorLost: true }),
     configuration: { kind: 'parsed', value: { serverId, ensemble, listVersion: null } },
   };
 }

@@ -38,6 +38,7 @@ interface Answers {
   readonly server: Parsed<ServerAnswer> | null;
   readonly monitor: Parsed<MonitorAnswer> | null;
   readonly configuration: Parsed<ConfigurationAnswer> | null;
+  readonly unanswered?: string;
 }
 
 /**
@@ -114,6 +115,7 @@ export async function observeService(
     nodeCount: parsedValue(server)?.nodeCount ?? null,
     connections: parsedValue(server)?.connections ?? null,
     isMonitored: answers.monitor?.kind !== 'not-allowed',
+    ...(answers.unanswered !== undefined && { unanswered: answers.unanswered }),
     ...unansweredOf(version, mntr, conf),
     evidence: isTls
       ? `the client port speaks TLS: ${tlsRemedy}`
@@ -169,17 +171,24 @@ async function withOtherSources(
         );
   const monitor = allowed(words.monitor) ?? admin?.monitor ?? words.monitor;
   const configuration = allowed(words.configuration) ?? admin?.configuration ?? words.configuration;
+  const lacksDigests =
+    monitor?.kind === 'not-allowed' && admin?.isMonitorLost === true && !version.startsWith('3.5.');
+  const known = {
+    ...words,
+    monitor,
+    configuration,
+    ...(lacksDigests && { unanswered: 'its admin server has not answered monitor' }),
+  };
   if (allowed(words.configuration) !== null || (parsedValue(configuration)?.ensemble ?? null) !== null)
-    return { ...words, monitor, configuration };
+    return known;
   // `QuorumPeer.start` loads the list of an old snapshot. Only learners, and servers with `reconfigEnabled=true`, replace it by their own.
   const mode = parsedValue(words.server)?.mode;
   const isLearner = mode === 'follower' || mode === 'observer';
-  if (!isLearner && settings.get('reconfigEnabled')?.toLowerCase() !== 'true')
-    return { ...words, monitor, configuration };
+  if (!isLearner && settings.get('reconfigEnabled')?.toLowerCase() !== 'true') return known;
   const value = await withLimit({ limitMs: 1000, stop }, ({ signal }) =>
     readLoadedList({ address, port, access, signal }, nameServer),
   );
-  return { ...words, monitor, configuration: value === null ? configuration : { kind: 'parsed', value } };
+  return value === null ? known : { ...known, configuration: { kind: 'parsed', value } };
 }
 
 function allowed<T>(answer: Parsed<T> | null): Parsed<T> | null {

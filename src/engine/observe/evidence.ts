@@ -52,10 +52,10 @@ export async function unreadForPlan(
   const reasonOf = async (host: Address): Promise<string | null> => {
     const isMember = members.includes(host);
     const ofFiles = whyUnread(verdicts, isMember ? ofMember : ['platform'], host);
-    if (ofFiles !== null)
-      return (await platform.observeHost(host, signal)).kind === 'observed' || signal.aborted
-        ? ofFiles
-        : null;
+    if (ofFiles !== null) {
+      const now = await platform.observeHost(host, signal);
+      return now.kind === 'observed' || now.obstacle === 'stopped' || signal.aborted ? ofFiles : null;
+    }
     const ofService = isMember ? whyNotAsServing(verdicts, host) : null;
     return ofService !== null && (await platform.observeService(host, signal)).mode !== null
       ? ofService

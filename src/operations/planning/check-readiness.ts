@@ -61,7 +61,12 @@ export async function checkReadiness(
   const givenUpDisks = givenUpDisksIn(plan, giveUpDisk);
   const [{ readiness, used, findings }, snapshot] = await Promise.all([
     within(deepCheckLimitMs, stop, (signal) =>
-      examineFor(platform, plan, { depth: 'deep', plan, say, clusterFile: file, givenUpDisks }, signal),
+      examineFor(
+        asObserved(platform, known),
+        plan,
+        { depth: 'deep', plan, say, clusterFile: file, givenUpDisks },
+        signal,
+      ),
     ),
     within(30_000, stop, (signal) => snapshotFor(platform, plan, signal, known)),
   ]);
@@ -93,6 +98,18 @@ export async function checkReadiness(
       ...(failure === null ? [] : [failureNote(failure)]),
       ...hints.map(hintNote),
     ],
+  };
+}
+
+/** The plan is made from `snapshot`. It counts on each member that has answered then, also if that member is silent now. */
+function asObserved(platform: Platform, snapshot: ClusterSnapshot | null): Parameters<typeof examineFor>[0] {
+  return {
+    examine: (request, signal) => platform.examine(request, signal),
+    observeHost: async (host, signal) => snapshot?.hosts.get(host) ?? platform.observeHost(host, signal),
+    observeService: async (host, signal) => {
+      const then = snapshot?.services.get(host);
+      return then?.mode == null ? platform.observeService(host, signal) : then;
+    },
   };
 }
 

@@ -4,10 +4,12 @@ import type { CheckCode } from '../../engine/contract/check-codes.js';
 import {
   type MemberChecks,
   type MemberFinding,
+  needsRebuild,
   withEditedCommands,
   withRemedy,
 } from '../../engine/contract/member-checks.js';
-import type { ClusterStatus } from './status-schema.js';
+import type { ClusterStatus, MemberStatus } from './status-schema.js';
+import { mayServe } from './verdict.js';
 
 /** A change stops and empties members on purpose. The advice to start such a member could give two servers one id. */
 const usualInChange: readonly CheckCode[] = ['cause-unknown', 'no-data', 'waits-for-others'];
@@ -16,7 +18,34 @@ const usualInChange: readonly CheckCode[] = ['cause-unknown', 'no-data', 'waits-
 export function withFittingRemedies(status: ClusterStatus, checks: MemberChecks): MemberChecks {
   const isChanging = status.run !== null || status.change !== undefined || status.lists !== undefined;
   const findings = checks.findings.filter(({ code }) => !isChanging || !usualInChange.includes(code));
-  return { ...checks, findings: findings.map((finding) => fitted(status, finding)) };
+  return {
+    ...checks,
+    findings: findings.map((finding) => fitted(status, unlessUnread(status, finding, findings))),
+  };
+}
+
+/** Such a disk can have the only copy of a write. A server that hangs is unread because of its client port. */
+export function hasUnreadDisk(member: MemberStatus, findings: readonly MemberFinding[]): boolean {
+  return (
+    findings.some(({ code, host }) => code === 'not-read' && host === member.address) && !mayServe(member)
+  );
+}
+
+/** A start can erase data too, as a rebuild does. And only all running members together show which one has other data. */
+function unlessUnread(
+  { members }: ClusterStatus,
+  finding: MemberFinding,
+  all: readonly MemberFinding[],
+): MemberFinding {
+  const { code, host } = finding;
+  const unread = members.find((member) =>
+    member.address === host
+      ? hasUnreadDisk(member, all)
+      : code === 'data-differ' && mayServe(member) && member.idle !== true,
+  );
+  return unread !== undefined && (needsRebuild(finding) || code === 'cause-unknown')
+    ? withRemedy(finding, `repeat the command when ${unread.address} can be read`)
+    : finding;
 }
 
 /** `apply` is refused without a quorum, and while a run holds the lock. */

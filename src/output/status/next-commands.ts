@@ -6,6 +6,7 @@ import { type MemberFinding, weakensMember, hasOtherHistory } from '../../engine
 import { offer, type OfferedCommand, spell } from '../../engine/contract/next-command.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import { traitsOf } from '../../planner/platform-traits.js';
+import { hasUnreadDisk } from './fit-remedies.js';
 import { lacksDataForQuorum, seesNoQuorum } from './lost-quorum.js';
 import { hasRunProcess, type OpenRun, openRunCommands } from './open-run.js';
 import { canJoinLists, targetCommands } from './server-lists.js';
@@ -65,14 +66,17 @@ function repairCommands(
     const startable = missing
       .filter(({ address, running }) => mayStart && running === false && hasNoKnownCause(findings, address))
       .map(({ address }) => address);
-    return advise({ ...about, quorum, lost: gone, run: stillOffered(openRun, gone), plain, startable });
+    // The disk of a slow host can be the newest one, so the advice to start the others needs its warning.
+    const lost = [...gone, ...missing.filter(({ slow }) => mayStart && slow === true).map(asDown)];
+    return advise({ ...about, quorum, lost, run: stillOffered(openRun, gone), plain, startable });
   }
   // The finding of another history names the only safe commands.
   if (run !== null || writes !== 'yes' || findings.some(hasOtherHistory)) return ofRun;
   if (lists.length > 0) return canJoinLists(platform) ? targetCommands(lists, silent, clusterFile) : [];
   const down = missing
     .filter(({ running, idle }) => running === false || idle === true)
-    .map(({ address }): LostMember => ({ address, condition: 'down' }));
+    .filter((member) => !hasUnreadDisk(member, findings))
+    .map(asDown);
   // A start erases nothing, so it comes before a rebuild.
   const starts = findings.flatMap(({ code, host, commands = [] }) =>
     code === 'cause-unknown'
@@ -85,12 +89,18 @@ function repairCommands(
   return [...starts, ...advise({ ...about, quorum: 'possible', lost: [...gone, ...down], run: null })];
 }
 
+function asDown({ address }: MemberStatus): LostMember {
+  return { address, condition: 'down' };
+}
+
 function hasNoKnownCause(findings: readonly MemberFinding[], address: Address): boolean {
   return findings.some(({ code, host }) => code === 'cause-unknown' && host === address);
 }
 
-function isSilent({ running, noAnswerCause }: MemberStatus): boolean {
-  return running === null && ['unreachable', 'timeout', 'lost'].includes(noAnswerCause ?? '');
+function isSilent({ running, noAnswerCause, slow }: MemberStatus): boolean {
+  return (
+    running === null && slow !== true && ['unreachable', 'timeout', 'lost'].includes(noAnswerCause ?? '')
+  );
 }
 
 /** `isBroken`: whether a member is missing or has a defect, or the server lists differ. */

@@ -31,6 +31,8 @@ const memberSchema = z.object({
   noAnswer: z.string().nullable(),
   /** A code that is equal for all hosts that fail in the same way, such as `unreachable`. `busy`: a step changes the host. */
   noAnswerCause: z.string().optional(),
+  /** A command has not ended, but the client port accepts or refuses connections. So the machine runs. */
+  slow: z.literal(true).optional(),
 });
 
 export type MemberStatus = z.infer<typeof memberSchema>;

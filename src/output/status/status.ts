@@ -199,9 +199,11 @@ function memberStatus(
 function silenceOf(
   service: ServiceObservation,
   snapshot: ClusterSnapshot,
-): Pick<MemberStatus, 'noAnswer' | 'noAnswerCause'> {
+): Pick<MemberStatus, 'noAnswer' | 'noAnswerCause' | 'slow'> {
   const host = snapshot.hosts.get(service.address);
   if (host?.kind === 'unknown' && host.obstacle === 'stopped') return { noAnswer: null };
+  if (host?.kind === 'unknown' && ['timeout', 'lost'].includes(host.cause ?? '') && service.port !== 'silent')
+    return { noAnswer: host.reason, noAnswerCause: host.cause, slow: true };
   if (host?.kind === 'unknown')
     return { noAnswer: host.reason, noAnswerCause: host.obstacle === 'busy' ? 'busy' : host.cause };
   const closed = closedPort(service, snapshot);

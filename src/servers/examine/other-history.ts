@@ -9,16 +9,26 @@ import {
   unchecked,
 } from '../../engine/contract/member-checks.js';
 import { offer } from '../../engine/contract/next-command.js';
-import { notApplicable, type CheckVerdict, verdictFrom } from '../../engine/contract/verdict.js';
+import {
+  notApplicable,
+  type CheckVerdict,
+  unreadVerdict,
+  verdictFrom,
+} from '../../engine/contract/verdict.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { backupsFolder, backupSubfolder } from '../disk/backups.js';
 import { type DiskOwner, type HostDisk, hostDisk } from '../disk/host-disk.js';
 import { compareHistory } from '../history/compare-history.js';
 import { backupLine, readServedBackups } from '../history/served-backups.js';
-import { type DiskSite, readServedHistory, servingLeader } from '../history/served-history.js';
+import {
+  type DiskSite,
+  isLeaderSilent,
+  readServedHistory,
+  servingLeader,
+} from '../history/served-history.js';
 import { wasGivenUp, isFromBeforeRecovery } from '../keep/given-up.js';
-import type { CheckedMember } from '../read/read-server.js';
+import { type CheckedMember, hasProcess } from '../read/read-server.js';
 
 /** Where the writes are. `backup`: null for the disk of `host` itself. `before`: for `recover --before`. */
 interface OtherData {
@@ -57,6 +67,7 @@ function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: O
 interface Search {
   readonly ports: HistoryPorts;
   readonly leader: Address;
+  readonly epoch: number | null;
   readonly depth: ExamRequest['depth'];
   /** The served history now, and as it was read once for all that does not change meanwhile. */
   readonly servedNow: () => ReturnType<typeof readServedHistory>;
@@ -71,8 +82,13 @@ export function historyCheck(
   services: readonly ServiceObservation[],
   depth: ExamRequest['depth'],
 ): (member: CheckedMember) => Promise<CheckVerdict> {
-  const leader = servingLeader(services)?.address;
-  if (leader === undefined) return () => Promise.resolve(notApplicable);
+  const { address: leader, epoch = null } = servingLeader(services) ?? {};
+  if (leader === undefined) {
+    return async (member) =>
+      isLeaderSilent(services) && member.service.mode === null && !isHidden(member)
+        ? unreadVerdict("its disk can't be compared, because the leader does not answer")
+        : notApplicable;
+  }
   const owners = new Map(members.map((member) => [member.address, ownerOf(member)]));
   const site = { ...ports, ownerOf: (address: Address) => owners.get(address) };
   const serving = services.flatMap(({ address, mode }) => (mode === null ? [] : [address]));
@@ -80,12 +96,18 @@ export function historyCheck(
   const search = {
     ports,
     leader,
+    epoch,
     depth,
     servedNow,
     served: once(servedNow),
     servedBackups: once(() => readServedBackups(ports, leader)),
   };
   return async (member) => verdictFrom(await findingsOn(search, member));
+}
+
+/** Its server runs, and can serve without an answer to this machine. */
+function isHidden(member: CheckedMember): boolean {
+  return hasProcess(member) && member.service.port === 'silent';
 }
 
 function ownerOf({ address, paths, shell }: CheckedMember): DiskOwner {
@@ -105,7 +127,7 @@ async function findingsOn(search: Search, member: CheckedMember): Promise<readon
   const disk = listed ?? (await hostDisk(search.ports, ownerOf(member)));
   if (disk.kind === 'unknown')
     return [notCompared(address, serves, `its files can't be listed: ${disk.reason}`)];
-  const findings = [...(await diskFindings(search, disk, serves))];
+  const findings = [...(await diskFindings(search, disk, member))];
   // The newest first, and one after the other: an SSH server allows ten sessions.
   for (const backup of search.depth === 'causes' ? [] : disk.backups.toReversed())
     findings.push(...(await backupFindings(search, ownerOf(member), disk, backup)));
@@ -125,13 +147,15 @@ function notCompared(host: Address, serves: boolean, reason: string): MemberFind
 async function diskFindings(
   search: Search,
   disk: HostDisk,
-  serves: boolean,
+  member: CheckedMember,
 ): Promise<readonly MemberFinding[]> {
   const { name: host, listing } = disk;
+  const serves = member.service.mode !== null;
+  const mayBeAhead = serves || (isHidden(member) && listing.currentEpoch <= (search.epoch ?? 0));
   if (listing.files.length === 0) return [];
   const depth = search.depth === 'every-disk' ? 'all-logs' : serves ? 'listing' : 'last-transaction';
   const served = depth === 'listing' ? search.served : search.servedNow;
-  const answer = await compareHistory({ disk, served, mayBeAhead: serves, depth });
+  const answer = await compareHistory({ disk, served, mayBeAhead, depth });
   if (answer.kind === 'unread') return [notCompared(host, serves, answer.reason)];
   if (answer.kind !== 'other-history' || wasGivenUp(disk, answer)) return [];
   const remedy = chooseDataRemedy(search, { host, backup: null, before: answer.before ?? undefined });

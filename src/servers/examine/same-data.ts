@@ -11,7 +11,7 @@ import {
   type MemberFinding,
   unchecked,
 } from '../../engine/contract/member-checks.js';
-import { type ByMember, notAvailable } from '../../engine/contract/verdict.js';
+import { type ByMember, notAvailable, unreadVerdict } from '../../engine/contract/verdict.js';
 import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import { type DigestTracks, trackDigests } from '../../engine/observe/digest-tracks.js';
 import type { Address } from '../../model/ensemble.js';
@@ -30,7 +30,10 @@ export interface DataPorts {
   readonly hasConfigNode: (address: Address) => Promise<boolean>;
 }
 
-type Comparison = Pick<MemberChecks, 'dataCompared' | 'findings'>;
+interface Comparison extends Pick<MemberChecks, 'dataCompared' | 'findings'> {
+  /** Members that have counted wrong digests. Equal numbers of nodes do not refute that. */
+  readonly doubted?: readonly Address[];
+}
 
 /** `trackDigests` needs four samples for a verdict. A follower can be a transaction behind in some of them. */
 const maxRounds = 10;
@@ -53,15 +56,32 @@ export async function compareData(
   const differing = haveDigests ? await differByDigest(ports, leader.address, serving) : null;
   if (differing !== null)
     return { dataCompared: 'digests', findings: digestFindings(differing, leader, serving) };
+  const counting = serving.filter(({ digestMismatches }) => (digestMismatches ?? 0) > 0);
+  const growing =
+    haveDigests || counting.length === 0 ? null : await differByDigest(ports, leader.address, counting);
   await ports.touch(leader.address);
-  return compareCounts(ports, serving);
+  return {
+    ...(await compareCounts(ports, serving)),
+    doubted: growing ?? counting.map(({ address }) => address),
+  };
 }
 
-export function sameDataVerdicts({ dataCompared, findings }: Comparison, services: Services): ByMember {
+export function sameDataVerdicts(
+  { dataCompared, findings, doubted = [] }: Comparison,
+  services: Services,
+): ByMember {
   const serving = [...services.values()].filter(({ mode }) => mode !== null);
   return new Map(
     [...services.keys()].map((member) => {
       const verdict = verdictAmong(serving, findings, member);
+      if (doubted.includes(member) && verdict.kind !== 'found')
+        return [
+          member,
+          unreadVerdict(
+            'it has counted wrong digests, and the digests of all members could not be compared',
+            verdict.findings,
+          ),
+        ];
       return [member, dataCompared === 'nothing' && verdict.kind === 'passed' ? notAvailable : verdict];
     }),
   );

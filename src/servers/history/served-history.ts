@@ -47,12 +47,19 @@ export function servingLeader(services: readonly ServiceObservation[]): ServiceO
   return leaders.length === 1 ? leaders[0] : undefined;
 }
 
+/** A follower proves that there is a leader. */
+export function isLeaderSilent(services: readonly ServiceObservation[]): boolean {
+  const modes = new Set(services.map(({ mode }) => mode));
+  return modes.has('follower') && !modes.has('leader') && services.some(({ port }) => port === 'silent');
+}
+
 /** Read-only; never throws. */
 export async function readServedHistory(
   site: DiskSite,
   members: readonly Address[],
 ): Promise<ServedHistory<HostDisk> | DiskUnknown> {
-  const services = await Promise.all(members.map(site.observeService));
+  const first = await Promise.all(members.map(site.observeService));
+  const services = isLeaderSilent(first) ? await Promise.all(members.map(site.observeService)) : first;
   const leader = servingLeader(services);
   if (leader?.zxid == null) return { kind: 'unknown', reason: 'no single leader answers' };
   const voters = [leader, ...services.filter(({ mode }) => mode === 'follower')];

@@ -6,8 +6,9 @@ import { type DiskUse, removalCommand } from '../../engine/contract/kept-disk.js
 import { hasOtherHistory, type MemberFinding } from '../../engine/contract/member-checks.js';
 import { spell, offer } from '../../engine/contract/next-command.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
+import type { ServiceObservation } from '../../model/server-report.js';
 import { emptyHostsOf } from '../../planner/work/stage-work.js';
-import type { DiskSite } from '../history/served-history.js';
+import { type DiskSite, isLeaderSilent } from '../history/served-history.js';
 import { type DiskFate, diskFate } from './disk-fate.js';
 
 /** The present members and observers whose disks the plan empties, or which it starts while their data are in doubt. Pure. */
@@ -41,7 +42,21 @@ export async function plannedDiskProblems(
       !givenUp.includes(address) && findings.some((one) => one.host === address && hasOtherHistory(one));
     if (owner === undefined || isRefused) return [];
     const serves = (await site.observeService(address)).mode !== null;
-    const fate = await diskFate(site, { owner, use, serves }, rules);
+    const answers = new Map<Address, ServiceObservation>();
+    const observeService: DiskSite['observeService'] = async (member) => {
+      const answer = await site.observeService(member);
+      answers.set(member, answer);
+      return answer;
+    };
+    const fate = await diskFate({ ...site, observeService }, { owner, use, serves }, rules);
+    if (!serves && isLeaderSilent([...answers.values()]))
+      return [
+        hostFault(
+          address,
+          "its disk can't be compared, because the leader does not answer",
+          'repeat the command when the client port of the leader answers',
+        ),
+      ];
     return problemsOfFate(fate, { address, serves, clusterFile, canRecover: site.canRecover });
   });
   return (await Promise.all(problems)).flat();

@@ -22,6 +22,8 @@ export function siteObserver(cluster: Site, transport: Transport, reach: ClientR
   );
   /** By the file of each server. */
   const settings = new Map<Address, Promise<ReadonlyMap<string, string>>>();
+  /** Why the file of each of these servers has not been read yet. */
+  const unread = new Map<Address, string>();
   const refused = new Map<Address, Refusals>();
   /** The settings tell where the admin server is. `readSettings` runs if they are needed, and not known yet. */
   const observe = async (
@@ -37,7 +39,10 @@ export function siteObserver(cluster: Site, transport: Transport, reach: ClientR
     refused.set(address, refusals);
     const { access } = reach;
     const options = { signal, access, findSettings, refusals, nameServer: namesFor(cluster, address) };
-    return { ...(await observeService(reach.dial(address), reach.clientPort(address), options)), address };
+    const service = await observeService(reach.dial(address), reach.clientPort(address), options);
+    // Its admin server can be at another port than the usual one.
+    const unanswered = service.isMonitored === false ? unread.get(address) : undefined;
+    return { ...service, address, ...(unanswered !== undefined && { unanswered }) };
   };
   const observer: SiteObserver = {
     observeService: (address, signal) => observe(address, signal),
@@ -47,9 +52,12 @@ export function siteObserver(cluster: Site, transport: Transport, reach: ClientR
         answer.kind === 'observed' && answer.files !== null ? answer.settings : usualSettings,
       );
       // A snapshot asks the servers at the same time: they wait for the first reading.
-      if (!settings.has(address)) settings.set(address, found);
+      const isFirst = !settings.has(address);
+      if (isFirst) settings.set(address, found);
       const host = await reading;
+      if (isFirst && host.kind === 'unknown') unread.set(address, host.reason);
       if (host.kind === 'unknown') return host;
+      unread.delete(address);
       const { files, settings: _, ...observation } = host;
       if (files !== null) settings.set(address, found);
       return observation;

@@ -5,11 +5,12 @@
 
 import type { Action } from '../../../engine/contract/action.js';
 import type { ExamRequest } from '../../../engine/contract/examination.js';
-import { hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { Address } from '../../../model/ensemble.js';
 import { diskInDanger, guardDisk } from '../../../servers/keep/guard-disk.js';
 import { plannedDiskProblems, plannedDiskUses } from '../../../servers/keep/planned-disks.js';
+import { noAnswerRemedy, watchRequests } from '../api/kubectl.js';
 import { hasJustRestarted, podState } from '../observe/pod-state.js';
 import { type DiskReaders, type SetWork, withDiskReaders } from '../recovery/pod-disks.js';
 import { podDiskSite } from './pod-disk-site.js';
@@ -25,7 +26,11 @@ export function plannedPodDisks(
   return withDiskReaders(set, async (readers) => {
     const closed: HostProblem[] = [];
     for (const [address, use] of plan === undefined ? [] : plannedDiskUses(plan, givenUpDisks)) {
-      const obstacle = await openDisk(set, readers, address, 'read');
+      const { result: obstacle, hasLost } = await watchRequests(() =>
+        openDisk(set, readers, address, 'read'),
+      );
+      if (obstacle !== null && hasLost)
+        return [hostFault(address, `its disk was not read: ${obstacle}`, noAnswerRemedy)];
       const remedy =
         use === 'empty'
           ? 'the run compares it before it empties it'

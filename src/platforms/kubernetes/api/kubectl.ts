@@ -1,6 +1,7 @@
 // Calls the installed `kubectl`, so the operator's kubeconfig, login plugins and proxy apply. Each call names the context and
 // the namespace: a change of the current context has no effect.
 
+import { AsyncLocalStorage } from 'node:async_hooks';
 import type * as z from 'zod';
 import { jsonIn } from '../../../model/json-text.js';
 import { faultSummary } from '../../../model/schema-faults.js';
@@ -89,7 +90,8 @@ export function explainKubectl(stderr: string): ApiFailure {
   const isForbidden = / is forbidden: |must be logged in/.test(said);
   const cause = isForbidden
     ? 'forbidden'
-    : ((Object.hasOwn(causes, name) ? causes[name] : null) ?? 'no-answer');
+    : ((Object.hasOwn(causes, name) ? causes[name] : null) ??
+      (said.includes(' denied the request') ? 'refused' : 'no-answer'));
   const text = said.replace(/^(?:Error from server(?: \(\w+\))?|error): /, '');
   return { kind: 'failed', cause, reason: `kubectl: ${text || 'it has failed without a message'}` };
 }
@@ -97,6 +99,16 @@ export function explainKubectl(stderr: string): ApiFailure {
 /** The path of the API for objects in the namespace, such as `pods/zk-0`. */
 export function apiPath({ namespace }: SetPlace, resource: string, group = 'api/v1'): string {
   return `/${group}/namespaces/${namespace}/${resource}`;
+}
+
+const watched = new AsyncLocalStorage<{ hasLost: boolean }>();
+
+/** `hasLost`: whether a request of `work` has got no answer. */
+export async function watchRequests<Result>(
+  work: () => Promise<Result>,
+): Promise<{ readonly result: Result; readonly hasLost: boolean }> {
+  const seen = { hasLost: false };
+  return { result: await watched.run(seen, work), ...seen };
 }
 
 /** Sends one request. A body goes through the standard input. */
@@ -114,6 +126,8 @@ export async function askApi<Value>(
     ...(body === undefined ? [] : ['--filename=-']),
   ];
   const answer = await runKubectl(args, signal, body === undefined ? '' : JSON.stringify(body));
+  const seen = watched.getStore();
+  if (seen !== undefined && answer.kind === 'failed' && answer.cause === 'no-answer') seen.hasLost = true;
   return answer.kind === 'failed' ? answer : parseApiAnswer(answer.value, schema);
 }
 

@@ -34,6 +34,7 @@ import { podRemedy } from './pod-remedies.js';
 import { resizeObstacle, wrongPodFinding } from './resize-obstacles.js';
 import { setObstacles, sizeRemedy } from './set-obstacles.js';
 import { plannedPodDisks } from '../actions/keep-pod-disks.js';
+import { secondPodName } from '../actions/second-pod.js';
 import { servingLeader } from '../../../servers/history/served-history.js';
 import { podState, hasJustRestarted } from '../observe/pod-state.js';
 import type { SetView } from '../api/read-set.js';
@@ -107,7 +108,8 @@ export async function examinePods(
   const steady = members
     .filter((pod) => !crashing.includes(pod))
     .flatMap((pod) => serverView(hosts.cluster, pod) ?? []);
-  const { result: problems, lost } = await watchAnswers({ ...hosts, signal }, steady, async (watched) => {
+  const readers = [...steady, ...members.map((address) => ({ address, dial: secondPodName(address) }))];
+  const { result: problems, lost } = await watchAnswers({ ...hosts, signal }, readers, async (watched) => {
     if (plan === undefined) return [];
     // A finding without a host does not block a repair, but these must.
     const ofSteps =
