@@ -150,6 +150,15 @@ test('that start has a warning if a further disk can be newer, because a running
   expect(first?.purpose).toMatch(/^if a running member has lost its data, first stop it.* service on zk2/);
 });
 
+test('a slow host is not taken for gone, and the start of the others keeps its warning', () => {
+  const slow = member(3, { running: null, noAnswerCause: 'timeout', slow: true });
+  const members = [member(1, {}), member(2, { running: false }), slow];
+  const checks = checksOf(memberFinding('cause-unknown', 'zk2', 'it is stopped', 'start it'));
+  const commands = offered(statusOf(members, { ...leaderless, writes: 'no', checks }));
+  expect(commands[0]?.purpose).toMatch(/^if a running member has lost its data/);
+  expect(commands.filter(({ command }) => command.includes('--gone'))).toEqual([]);
+});
+
 test('sentences and clauses are joined with one full stop', () => {
   expect(instructionsText(['Deploy it before that master leaves.', 'or add --ignore audit'])).toBe(
     'Deploy it before that master leaves. Or add --ignore audit',

@@ -10,8 +10,10 @@ import {
   viewOf,
 } from '../../../test/support/kubernetes-objects.js';
 import { standInProgram } from '../../../test/support/stand-in-program.js';
-import { claimedPod } from '../../../test/support/stand-in-set.js';
+import { claimedPod, standInSet } from '../../../test/support/stand-in-set.js';
+import type { PlannedSteps } from '../../engine/contract/examination.js';
 import { orderedReadyFault } from './actions/end-pod.js';
+import { plannedPodDisks } from './actions/keep-pod-disks.js';
 import { podSchema } from './api/objects.js';
 import { whyPodIsDown } from './examine/pod-findings.js';
 import { setHosts } from './observe/set-hosts.js';
@@ -70,4 +72,29 @@ esac`,
   expect(JSON.parse(readFileSync(`${kubectl}.pod`, 'utf8'))).toMatchObject({
     spec: { nodeName: 'node', containers: [{ volumeMounts: [{ name: 'data', readOnly: true }] }] },
   });
+});
+
+test.each([
+  ['Error from server (Forbidden): exceeded quota', true],
+  ['Error from server: admission webhook "rules" denied the request: no label', true],
+  ['Unable to connect to the server: i/o timeout', false],
+])('the request for a second pod ends with %s. A restart only warns: %s', async (error, onlyWarns) => {
+  const set = standInSet(setObject(), [crashing('zk-1')]);
+  standInProgram(
+    'kubectl',
+    `case "$*" in
+  *persistentvolumeclaims) echo '{"items":[{"metadata":{"name":"data","uid":"data"},"spec":{}}]}' ;;
+  *' create '*) echo '${error}' >&2; exit 1 ;;
+  *) echo 'Error from server (NotFound): not found' >&2; exit 1 ;;
+esac`,
+  );
+  const from = [{ id: 2, address: 'zk-1' }];
+  const stages = [{ from, ensemble: from, fresh: [], steps: [{ kind: 'restart', host: 'zk-1' }] }];
+  const plan = { from, down: ['zk-1'], stages } as unknown as PlannedSteps;
+  const problems = await plannedPodDisks(
+    { hosts: set.hosts, signal },
+    { depth: 'deep', members: ['zk-1'], plan },
+    [],
+  );
+  expect(problems.map(({ kind }) => kind === 'hint')).toEqual([onlyWarns]);
 });
