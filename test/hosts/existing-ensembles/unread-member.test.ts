@@ -41,7 +41,7 @@ describe.skipIf(whyNoHosts() !== null)('an unread member', () => {
     expect(status.checks?.findings).toContainEqual(
       expect.objectContaining({ code: 'not-read', host: 'zk1' }),
     );
-    expect(nagios).toMatchObject({ status: 3, out: expect.stringContaining('UNKNOWN') });
+    expect(nagios).toMatchObject({ status: 3, out: expect.stringContaining('UNKNOWN') as unknown });
     expect((await zk.cli('status', '-o', 'nagios')).out).toContain('files-differ');
   });
 
@@ -50,7 +50,7 @@ describe.skipIf(whyNoHosts() !== null)('an unread member', () => {
     await zk.start();
     const server = (await zk.hosts.on('zk1', 'systemctl show -p MainPID --value zookeeper')).trim();
     await zk.hosts.on('zk1', hiddenDefects['version-2 belongs to root'].cause);
-    const refused = { status: 5, err: expect.stringContaining('data-unwritable') };
+    const refused = { status: 5, err: expect.stringContaining('data-unwritable') as unknown };
     expect(await zk.cli('plan', '--restart')).toMatchObject(refused);
     await expect
       .poll(() => zk.hosts.on('zk1', `[ -d /proc/${server} ] || echo ended`), { timeout: 20_000 })

@@ -126,7 +126,8 @@ export const edges = {
 
   runKubectl: (real: typeof runKubectl): typeof real => {
     const tape = new Map<string, ReturnType<typeof real>>();
-    return async (args, _, stdin = '') => {
+    return async (...call) => {
+      const [args, , stdin = ''] = call;
       const [pod = ''] = /zk-\d-succession/.exec(args.join() + stdin) ?? [];
       const words = args.filter((word) => !/^--(?:kubeconfig|context|namespace)=/.test(word));
       const question = `kubectl ${words.join(' ')} ${pod || nameOf(stdin)}`;
