@@ -7,8 +7,10 @@ import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
 import { done, expectEnd, trialsFolder } from '../../../test/support/run-model/model-run.js';
 import type { ExamRequest } from '../contract/examination.js';
 import { type MemberFinding, memberFinding } from '../contract/member-checks.js';
+import type { HostUnknown } from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
 import { startRun } from '../lifecycle/lifecycle.js';
+import { preflight } from '../observe/preflight.js';
 
 const trials = trialsFolder();
 test('no step of the next stage is taken, and the run resumes after the repair', async () => {
@@ -127,4 +129,19 @@ test('a check that a platform has left out does not count as passed', async () =
     },
   });
   expect((await trial.start()).kind).toBe('refused');
+});
+
+test('a host that is silent during the first checks, and then returns, is checked before the run', async () => {
+  const {
+    plan,
+    cluster: { platform, servers },
+    signal,
+  } = await exampleTrial(trials, 'one of three replaced', '3.8.0');
+  Object.assign(servers.server('10.0.0.1'), { lostReadings: 1, hasHiddenDefect: true });
+  const lost: HostUnknown[] = [{ kind: 'unknown', address: '10.0.0.1', obstacle: 'no-answer', reason: '' }];
+  const observeHost: Platform['observeHost'] = async (host) =>
+    lost.pop() ?? platform.observeHost(host, signal);
+  expect((await preflight({ ...platform, observeHost }, plan, signal))?.failure.message).toContain(
+    'epoch-files',
+  );
 });

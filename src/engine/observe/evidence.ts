@@ -12,6 +12,7 @@ import {
   type Verdicts,
   type CheckName,
 } from '../contract/verdict.js';
+import type { ClusterSnapshot } from './cluster-snapshot.js';
 
 /** How a step relies on a member: it stops the member and must start it again, or it needs its vote. */
 export type Reliance = Readonly<Record<'restarts' | 'votes', readonly Address[]>>;
@@ -65,4 +66,19 @@ export async function unreadForPlan(
     [...members, ...added].map(async (host) => ({ host, reason: await reasonOf(host) })),
   );
   return reasons.flatMap(({ host, reason }) => (reason === null ? [] : [unreadFinding(host, reason)]));
+}
+
+/** The plan is made from `snapshot`. It counts on each member that has answered then, also if that member is silent now. */
+export function asObserved(
+  platform: Platform,
+  snapshot: ClusterSnapshot | null,
+): Pick<Platform, 'examine' | 'observeHost' | 'observeService'> {
+  return {
+    examine: (request, signal) => platform.examine(request, signal),
+    observeHost: async (host, signal) => snapshot?.hosts.get(host) ?? platform.observeHost(host, signal),
+    observeService: async (host, signal) => {
+      const then = snapshot?.services.get(host);
+      return then?.mode == null ? platform.observeService(host, signal) : then;
+    },
+  };
 }

@@ -24,6 +24,7 @@ import {
 } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady, type Readiness } from '../contract/host-problem.js';
+import type { MemberFinding } from '../contract/member-checks.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
 import { type UsedHost, usedHostRemedy } from '../contract/used-host.js';
@@ -35,8 +36,9 @@ import {
   reconfigurableHost,
   takeSnapshot,
 } from './cluster-snapshot.js';
+import { asObserved } from './evidence.js';
 import { withCauses } from './failure-causes.js';
-import { changesListByRestarts, examineFor } from './member-problems.js';
+import { changesListByRestarts, examineFor, type ExaminedPlan } from './member-problems.js';
 import { readState } from './observe-stage.js';
 import { inOtherEnsemble, remarksOf } from './state-failures.js';
 import type { ExamRequest } from '../contract/examination.js';
@@ -63,16 +65,26 @@ export async function preflight(
   areReady = false,
   request: Pick<ExamRequest, 'say' | 'givenUpDisks'> = {},
 ): Promise<PreflightEnd | null> {
-  const examined = areReady
-    ? null
-    : await examineFor(platform, plan, { depth: 'deep', plan, ...request }, signal);
-  if (examined !== null && examined.readiness.kind !== 'ready') {
-    const kind = examined.readiness.kind === 'new-members-not-ready' ? 'stopped' : 'refused';
-    return { kind, failure: notReadyForPlan(examined.readiness) };
-  }
+  const examine = (known: ClusterSnapshot | null): Promise<ExaminedPlan> =>
+    examineFor(asObserved(platform, known), plan, { depth: 'deep', plan, ...request }, signal);
+  let examined = areReady ? null : await examine(null);
+  if (examined !== null && examined.readiness.kind !== 'ready') return endBy(examined.readiness);
   const snapshot = await snapshotFor(platform, plan, signal);
+  const hasReturned = ({ code, host }: MemberFinding): boolean =>
+    code === 'not-read' && snapshot.hosts.get(host ?? '')?.kind === 'observed';
+  if (examined?.findings.some(hasReturned) === true) {
+    examined = await examine(snapshot);
+    if (examined.readiness.kind !== 'ready') return endBy(examined.readiness);
+  }
   const failure = await planMisfit(platform, plan, { snapshot, used: examined?.used ?? [] }, signal);
   return failure && { kind: 'refused', failure };
+}
+
+function endBy(readiness: Readiness): PreflightEnd {
+  return {
+    kind: readiness.kind === 'new-members-not-ready' ? 'stopped' : 'refused',
+    failure: notReadyForPlan(readiness),
+  };
 }
 
 export function notReadyForPlan({ faults }: Readiness): Failure {

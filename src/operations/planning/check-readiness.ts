@@ -9,6 +9,7 @@ import type { CheckContext, Task } from '../../engine/contract/task.js';
 import { taskTraits } from '../../engine/contract/task-kinds.js';
 import { hasEnded } from '../../engine/lifecycle/abandon.js';
 import { type ClusterSnapshot, servingOf } from '../../engine/observe/cluster-snapshot.js';
+import { asObserved } from '../../engine/observe/evidence.js';
 import { examineFor } from '../../engine/observe/member-problems.js';
 import { notReadyForPlan, planMisfit, snapshotFor } from '../../engine/observe/preflight.js';
 import { idOf } from '../../model/ensemble.js';
@@ -98,18 +99,6 @@ export async function checkReadiness(
       ...(failure === null ? [] : [failureNote(failure)]),
       ...hints.map(hintNote),
     ],
-  };
-}
-
-/** The plan is made from `snapshot`. It counts on each member that has answered then, also if that member is silent now. */
-function asObserved(platform: Platform, snapshot: ClusterSnapshot | null): Parameters<typeof examineFor>[0] {
-  return {
-    examine: (request, signal) => platform.examine(request, signal),
-    observeHost: async (host, signal) => snapshot?.hosts.get(host) ?? platform.observeHost(host, signal),
-    observeService: async (host, signal) => {
-      const then = snapshot?.services.get(host);
-      return then?.mode == null ? platform.observeService(host, signal) : then;
-    },
   };
 }
 

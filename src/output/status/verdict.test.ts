@@ -25,6 +25,7 @@ test.each([
     sampleStatus([on('files-differ'), on('not-read', 'zk2')]),
   ],
   ['a stopped member', 'at-risk', 1, sampleStatus([], { mode: null, running: false })],
+  ['a member that has just died', 'at-risk', 1, sampleStatus([on('cause-unknown')])],
   ['a dead host', 'at-risk', 1, sampleStatus([on('not-read')], { ...silent, mode: null })],
   ['no member to spare', 'at-risk', 1, sampleStatus([], {}, { failureTolerance: 0 })],
   ['a silent Mesos master', 'at-risk', 1, sampleStatus([], {}, { services: mesosDown })],

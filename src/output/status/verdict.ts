@@ -24,7 +24,9 @@ export function judgeStatus(status: ClusterStatus): JudgedStatus {
   if (risks.length > 0) return { verdict: 'at-risk', reasons: [...risks, ...doubts] };
   if (doubts.length > 0) return { verdict: 'unknown', reasons: doubts };
   if (status.failureTolerance < 1) return { verdict: 'at-risk', reasons: ['the quorum can spare no member'] };
-  const hasLimits = status.checks?.findings.some(({ effect }) => effect === 'unchecked') === true;
+  const hasLimits =
+    status.members.some(({ monitored }) => monitored === false) ||
+    status.checks?.findings.some(({ effect }) => effect === 'unchecked') === true;
   return {
     verdict: 'healthy',
     reasons: hasLimits ? ["nothing was found, but some checks can't be made"] : [],
@@ -62,6 +64,12 @@ function risksOf(status: ClusterStatus): readonly string[] {
   return [
     ...absent.map(({ address, running }) => `${address} does not ${running === null ? 'answer' : 'serve'}`),
     ...codesWith(status, (finding) => weakensMember(finding) || runningOut.includes(finding.code)),
+    // It has served during the survey, and no longer during the checks.
+    ...codesWith(
+      status,
+      ({ effect, host }) =>
+        effect === 'cause' && absentMembers(status).every(({ address }) => address !== host),
+    ),
     ...silent,
     ...(lostLock === undefined ? [] : [`the lock of run ${lostLock} is gone`]),
   ];

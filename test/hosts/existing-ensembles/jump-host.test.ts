@@ -73,10 +73,10 @@ describe.skipIf(lacking !== null)(
     }
 
     /** A server that has just started can miss the time limit of an answer. */
-    const healthy = () =>
+    const healthy = (expected: object = { failureTolerance: 1 }) =>
       vi.waitFor(async () => {
         const end = await status();
-        expect(end, end.out).toMatchObject({ status: 0, failureTolerance: 1 });
+        expect(end, end.out).toMatchObject({ status: 0, ...expected });
         return end;
       }, 60_000);
 
@@ -124,7 +124,7 @@ describe.skipIf(lacking !== null)(
       const rule = `table inet cut { chain output { type filter hook output priority 0; ip daddr ${third} reject; }; }`;
       await lab.on(jump, `nft '${rule}'`);
       onTestFinished(async () => void (await lab.on(jump, 'nft delete table inet cut')));
-      expect((await healthy()).of(third)).toMatchObject({
+      expect((await healthy({ verdict: 'unknown', failureTolerance: 0 })).of(third)).toMatchObject({
         mode: expect.any(String) as string,
         running: null,
       });

@@ -7,6 +7,7 @@ import type { Action } from '../../../engine/contract/action.js';
 import type { ExamRequest } from '../../../engine/contract/examination.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { MemberFinding } from '../../../engine/contract/member-checks.js';
+import { failed } from '../../../engine/contract/outcome.js';
 import type { Address } from '../../../model/ensemble.js';
 import { diskInDanger, guardDisk } from '../../../servers/keep/guard-disk.js';
 import { plannedDiskProblems, plannedDiskUses } from '../../../servers/keep/planned-disks.js';
@@ -57,7 +58,11 @@ export async function keepBeforeStart(
   )
     return null;
   return withDiskReaders({ hosts, signal }, async (readers) => {
-    const obstacle = await openDisk({ hosts, signal }, readers, address, 'keep');
+    const { result: obstacle, hasLost } = await watchRequests(() =>
+      openDisk({ hosts, signal }, readers, address, 'keep'),
+    );
+    if (obstacle !== null && hasLost)
+      return failed(`the disk of ${address} was not read: ${obstacle}`, noAnswerRemedy);
     if (obstacle !== null) {
       context.request?.(`The files of ${address} are not kept before its start: ${obstacle}`);
       return null;
