@@ -29,11 +29,7 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
     },
     observeHost: async (address, _signal, questions) => hostOf(servers, address, questions),
     examine: async (request) =>
-      simulatedExamination(
-        servers,
-        request,
-        request.members.map((address) => simulatedService(servers, address)),
-      ),
+      simulatedExamination(servers, request, (address) => simulatedService(servers, address)),
     furtherConditions: async () => [],
     dependent: null,
     seeds: {

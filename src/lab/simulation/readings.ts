@@ -5,23 +5,28 @@ import type { Examination, ExamRequest } from '../../engine/contract/examination
 import { weakensMember } from '../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
 import { findingsIn, notApplicable } from '../../engine/contract/verdict.js';
+import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { withPlatformCheck } from '../../servers/examine/lost-answers.js';
 import { ruleVerdicts, eachMember } from '../../servers/examine/rules.js';
 import { hostRemedy } from '../../servers/host/host-remedy.js';
 import type { KnownHost } from '../../servers/host/run-script.js';
 import { serverSchema, type CheckedMember } from '../../servers/read/read-server.js';
-import type { SimulatedServer } from './server.js';
+import { type SimulatedServer, bareServer } from './server.js';
 import { SimulatedServers } from './servers.js';
 
 export function simulatedExamination(
   servers: SimulatedServers,
   request: ExamRequest,
-  services: readonly ServiceObservation[],
+  serviceOf: (address: Address) => ServiceObservation,
 ): Examination {
-  const answers = services
-    .filter(({ mode }) => request.depth !== 'causes' || mode === null)
-    .map((service) => ({ service, reading: readingOf(servers.server(service.address), service) }));
+  const answers = request.members
+    .map((address) => {
+      const server = servers.servers.get(address);
+      const service = server === undefined ? soundObserver(address) : serviceOf(address);
+      return { service, reading: readingOf(server ?? bareServer(address), service) };
+    })
+    .filter(({ service }) => request.depth !== 'causes' || service.mode === null);
   const ofRules = ruleVerdicts(answers, [], request);
   const none = eachMember(answers, () => notApplicable);
   const verdicts = {
@@ -39,6 +44,13 @@ export function simulatedExamination(
     findings: findingsIn(ofRules).filter(weakensMember),
   } as const;
   return { ...withPlatformCheck({ checks, verdicts }, request, new Map()), problems: [], used: [] };
+}
+
+/** The observers that an ensemble has at the start are not simulated. */
+function soundObserver(address: Address): ServiceObservation {
+  const none = { zxid: null, epoch: null, version: null, serverId: null, ensemble: null, listVersion: null };
+  const uncounted = { syncedFollowers: null, leaderUptimeMs: null, digestMismatches: null };
+  return { address, port: 'open', mode: 'observer', evidence: 'observer', ...none, ...uncounted };
 }
 
 const soundHost = serverSchema.parse({
@@ -70,7 +82,10 @@ function readingOf(
     service,
     host: {
       ...soundHost,
-      ...(process && { account: 'zookeeper', access: { kind: 'good', path: '' } }),
+      ...((process !== null || service.mode !== null) && {
+        account: 'zookeeper',
+        access: { kind: 'good', path: '' },
+      }),
       ...(hasHiddenDefect && { currentEpoch: '' }),
     },
     settings: new Map(),
