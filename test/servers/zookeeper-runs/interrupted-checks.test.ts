@@ -29,7 +29,12 @@ test('newer data are reported or named as unchecked, at whichever command the an
     };
     const platform = zookeeperPlatform(lab.lab.cluster, { ...local, run });
     const { checks } = await platform.examine({ depth: 'quick', members }, limit.signal);
-    return { commands, effect: checks.findings.find(({ code }) => code === 'newer-data')?.effect };
+    return {
+      commands,
+      effect: checks.findings.find(
+        ({ code, host }) => host === 'zk3' && ['newer-data', 'not-read'].includes(code),
+      )?.effect,
+    };
   };
   const whole = await examine(Infinity, 'time limit');
   expect(whole.effect).toBe('other-data');

@@ -233,7 +233,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'state of a ZooKeeper host',
-    files: inZookeeper('observe/observe-host'),
+    files: ['servers/read/observe-host'],
     seeds: [
       linesOf(
         'process=b/7/9',
@@ -254,12 +254,10 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'processes of a ZooKeeper host',
-    files: inZookeeper(
-      'discover/read-servers',
-      'managers/registry',
-      'managers/container',
-      'managers/by-hand',
-    ),
+    files: [
+      'servers/discover/read-servers',
+      ...inZookeeper('managers/registry', 'managers/container', 'managers/by-hand'),
+    ],
     seeds: processes.map((own) =>
       linesOf(...Object.entries({ ...common, ...own }).map((pair) => pair.join('='))),
     ),
@@ -298,7 +296,8 @@ export const zookeeperParsers: readonly Parser[] = [
   {
     name: 'what the next start of a member depends on',
     files: [
-      ...inZookeeper('examine/read-member', 'discover/own-units'),
+      'servers/read/read-member',
+      ...inZookeeper('examine/plain-member', 'discover/own-units'),
       'servers/java/ask-java',
       'platforms/dcos/examine/examine-masters',
     ],
@@ -365,7 +364,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: "Java's cache of names",
-    files: inZookeeper('examine/name-cache'),
+    files: ['servers/read/name-cache'],
     seeds: [linesOf('options=sun.net.inetaddr.ttl=60␊', 'cacheSetting=10', 'idAge=9', 'processAge=9')],
     parse: async (text) => {
       const seconds = await staleSeconds(hostsWith(text), 'a');
@@ -415,7 +414,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'options and version of Java',
-    files: inZookeeper('observe/java-options', 'examine/upgrade-faults'),
+    files: ['servers/read/java-options', ...inZookeeper('examine/upgrade-faults')],
     seeds: ['options=zookeeper.skipACL=yes␊jute.maxbuffer=9␊\nJAVA_VERSION="1.8.0" /jvm/java-11'],
     parse: async (text) => {
       javaFaults('a', text, { from: '3.4.14', to: '3.5.10' });
