@@ -17,6 +17,8 @@ export const memberFindingSchema = z.object({
   commands: z.array(offeredCommandSchema).readonly().optional(),
   /** What `commands` do: `rebuild` erases the disk of `host`, and copies the data of the others. */
   repair: z.enum(['rebuild', 'other']).optional(),
+  /** The process is suspended, so the server serves nobody. */
+  suspended: z.literal(true).optional(),
   /** Lines of the server's log that show it. */
   log: z.array(z.string()).readonly(),
 });

@@ -92,8 +92,15 @@ export function findingsIn(verdicts: Verdicts): readonly MemberFinding[] {
   );
 }
 
+export const unreadRemedy =
+  'check its login and its disks. If it is only slow, raise commandTimeout in the cluster file. More: `succession explain not-read`';
+
 /** The one finding for a member with `unread` verdicts. */
 export function unreadFinding(member: Address, reason: string): MemberFinding {
-  const remedy = 'correct that, and try again. If it is only slow, raise commandTimeout in the cluster file';
-  return memberFinding('not-read', member, `it was not read, so it can have a defect: ${reason}`, remedy);
+  return memberFinding(
+    'not-read',
+    member,
+    `it was not read, so it can have a defect: ${reason}`,
+    unreadRemedy,
+  );
 }

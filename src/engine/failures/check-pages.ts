@@ -402,11 +402,11 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
   'not-read': {
     meaning:
-      'An answer that the checks need is missing, so the member can have any defect. `status` does not call the ensemble healthy, and no step relies on the member.',
+      'An answer that the checks need is missing, so the member can have any defect. `status` does not call the ensemble healthy, no stage begins, and no step restarts the member or needs its vote in an election.',
     cause: 'The login fails, the host or the API server is slow, or a disk hangs.',
     evidence: 'The error of the command that got no answer.',
     remedy: [
-      'Correct the login. For a slow host, raise `commandTimeout` in the cluster file. Then repeat the command, or resume the run.',
+      'Check the login, and that `df` and `ls` work on the data folders. For a slow host, write `commandTimeout: 60s` at the top level of the cluster file. Then repeat the command, or resume the run.',
       'If the host will never answer, switch it off, and replace it with `--gone`.',
     ],
   },

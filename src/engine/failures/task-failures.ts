@@ -8,15 +8,12 @@ import { recoveryFailures } from './recovery-failures.js';
 export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
   preflight: {
     meaning:
-      'The hosts are not ready. No member was changed. Checked on each host: the server list of `zoo.cfg`, folders, space, service commands, ports, Java. Before a single server grows, each new host also starts a server without a vote. On DC/OS: state, clock, space and version of each master and agent, and genconf.',
+      'The hosts are not ready. The run has not begun, or has stopped before a step that needs them. Checked on each host: the server list of `zoo.cfg`, folders, space, service commands, ports, Java. Before a single server grows, each new host also starts a server without a vote. On DC/OS: state, clock, space and version of each master and agent, and genconf.',
     cause:
       'A host lacks something that a later step needs, the cluster was not healthy before the change, or the cluster file is wrong.',
     responsible: 'operator',
     evidence: 'Each fault with its host and its remedy.',
-    remedy: [
-      'Correct each fault.',
-      'Apply again. If only new members were not ready, you can also resume the run.',
-    ],
+    remedy: ['Correct each fault.', 'Resume the run if the message offers that. Otherwise apply again.'],
   },
   checks: {
     meaning:

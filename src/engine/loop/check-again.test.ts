@@ -9,7 +9,8 @@ import type { ExamRequest } from '../contract/examination.js';
 import { type MemberFinding, memberFinding } from '../contract/member-checks.js';
 import type { HostUnknown } from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
-import { startRun } from '../lifecycle/lifecycle.js';
+import type { GateProgress } from '../gate/wait-for-gate.js';
+import { startRun, resumeRun } from '../lifecycle/lifecycle.js';
 import { preflight } from '../observe/preflight.js';
 
 const trials = trialsFolder();
@@ -97,7 +98,11 @@ test('a member that is not read for the time of a gate stops the run, and a shor
   expect(trial.cluster.actions.filter(({ address }) => address === host)).toEqual([]);
   trial.cluster.trouble.onAction = () => undefined;
   server.lostReadings = 5;
-  expect(await trial.resume()).toEqual({ kind: 'finished' });
+  const awaited: string[] = [];
+  const onProgress = ({ conditions }: GateProgress) =>
+    void awaited.push(...conditions.flatMap(({ code, about }) => (code === 'members-read' ? about : [])));
+  expect(await resumeRun({ ...trial.session()[0], onProgress }, trial.folder)).toEqual({ kind: 'finished' });
+  expect(awaited).toContain(host);
   expectEnd(trial);
 });
 

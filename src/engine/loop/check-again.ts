@@ -1,11 +1,13 @@
 // Examines the members again before each stage, and before each step that stops one, because hours can have passed since the preflight.
 
 import type { Address } from '../../model/ensemble.js';
+import { formatList } from '../../model/wording.js';
 import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import { goneIn } from '../../planner/stage-state.js';
 import { newSettingsOf, rollingWorkOf, stepVerb } from '../../planner/work/stage-work.js';
 import { rebuildAfter } from '../contract/advise.js';
+import type { Condition } from '../contract/expectation.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady } from '../contract/host-problem.js';
 import { type MemberFinding, needsRebuild } from '../contract/member-checks.js';
@@ -15,6 +17,7 @@ import { unreadForStep } from '../observe/evidence.js';
 import { correctionOf } from '../observe/failure-causes.js';
 import { defectFault, defectsAgainst, examineFor, reliedOnBy } from '../observe/member-problems.js';
 import { type Run, interruptionOf } from '../run/run.js';
+import type { Memory } from './memory.js';
 import type { ProvedRound, StageLoop } from './observe-and-prove.js';
 
 /** `withOtherData`: members that the stage will wipe, remove or restore, and whose data or answers it can't rely on. */
@@ -49,7 +52,14 @@ export async function checkMembersAgain(run: Run, stage: Stage): Promise<Members
     rest,
     { depth: 'quick', clusterFile: state.clusterFile, givenUpDisks: state.options?.givenUpDisks },
     signal,
-    async () => interruptionOf(run) === 'none' && awaitNextReading(run, (unreadSinceMs ??= run.elapsedMs())),
+    async (attempts, unread) => {
+      if (attempts === 1)
+        run.onRequest?.(
+          `The run waits until ${formatList(unread)} can be read: see \`succession explain not-read\`.`,
+        );
+      unreadSinceMs ??= run.elapsedMs();
+      return interruptionOf(run) === 'none' && awaitNextReading(run, unreadSinceMs);
+    },
   );
   const { faults } = readiness;
   if (faults.length === 0 || signal.aborted) return { kind: 'ready', withOtherData };
@@ -106,10 +116,34 @@ export async function defectBeforeStep(
   const found = defectsAgainst(relied, checks.findings);
   const defects = found.length > 0 ? found : unreadForStep(relied, verdicts);
   if (defects.length === 0) return null;
-  memory.unreadSinceMs ??= run.elapsedMs();
-  if (found.length === 0 && (await awaitNextReading(run, memory.unreadSinceMs))) return 'read-again';
+  const sinceMs = memory.unread?.sinceMs ?? run.elapsedMs();
+  memory.unread = { members: defects.flatMap(({ host }) => host ?? []), sinceMs };
+  if (found.length === 0 && (await awaitNextReading(run, sinceMs))) return 'read-again';
   const expected = `members that are ready for ${stepVerb(step.kind, stage)} ${step.host}`;
   return { ...notReady(defects.map(defectFault), expected), ...afterDefects(state, defects) };
+}
+
+/** The same run, whose gates do not report that all checks pass while the next step waits for an unread member. */
+export function showingUnread(run: Run, { unread }: Memory): Run {
+  if (unread === null) return run;
+  const { members: about, sinceMs } = unread;
+  const waiting: Condition = {
+    code: 'members-read',
+    label: 'members were read',
+    state: 'wait',
+    seen: `no answer of ${formatList(about)}`,
+    failureCode: null,
+    about,
+  };
+  return {
+    ...run,
+    onProgress: (progress) =>
+      run.onProgress({
+        ...progress,
+        conditions: [...progress.conditions, waiting],
+        waitedMs: run.elapsedMs() - sinceMs,
+      }),
+  };
 }
 
 /** `apply --rebuild` is refused while this run holds the lock. */

@@ -18,8 +18,8 @@ export interface Memory {
   owedEpoch: number | null;
   /** When this process began its last step, by `elapsedMs`. */
   stepBegunMs: number | null;
-  /** Since when the next step waits for a member that was not read, by `elapsedMs`. */
-  unreadSinceMs: number | null;
+  /** The unread members for which the next step waits, and since when by `elapsedMs`. */
+  unread: { readonly members: readonly Address[]; readonly sinceMs: number } | null;
   /** How many further faults the last proof tolerated. */
   provedFaults: number | null;
   /** How many gates have failed only because a member that counts as down has come or gone. */
@@ -34,7 +34,7 @@ export function emptyMemory(): Memory {
     stableEpoch: null,
     owedEpoch: null,
     stepBegunMs: null,
-    unreadSinceMs: null,
+    unread: null,
     provedFaults: null,
     downChanges: 0,
     served: new Set(),

@@ -11,7 +11,7 @@ import { fenceTrialLeftMs } from '../observe/undone-steps.js';
 import { type Run, interruptionOf, type RunEnd } from '../run/run.js';
 import { awaitStepApproval, stopped, type WaitEnd } from '../tasks/wait-for-approval.js';
 import { waitQuietTime } from '../tasks/quiet-time.js';
-import { defectBeforeStep } from './check-again.js';
+import { defectBeforeStep, showingUnread } from './check-again.js';
 import { decide, type Decision } from './decide.js';
 import { idleSteps, observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
 import { takeStep } from './take-step.js';
@@ -38,7 +38,7 @@ export async function runStage(run: Run, loop: StageLoop): Promise<RunEnd> {
   // The stage of a rollback has no planned steps.
   memory.expectedSteps = stage.steps.length > 0 ? 'as planned' : 'anything';
   for (;;) {
-    const round = await observeAndProve(run, loop);
+    const round = await observeAndProve(showingUnread(run, memory), loop);
     const decision = decide({
       stage,
       round,
@@ -87,7 +87,7 @@ async function takeNextStep(
   }
   const defect = await defectBeforeStep(run, { stage, memory }, step, round);
   if (defect !== null) return defect === 'read-again' ? goOn : stopped(defect);
-  memory.unreadSinceMs = null;
+  memory.unread = null;
   memory.stepBegunMs = run.elapsedMs();
   for (const address of servingOf(round.gate.services)) memory.served.add(address);
   const result = await takeStep(run, { stage, memory }, step, round);

@@ -51,7 +51,8 @@ export async function examineFor(
   plan: RemainingPlan,
   request: Pick<ExamRequest, 'depth' | 'say' | 'clusterFile' | 'plan' | 'givenUpDisks'>,
   signal: AbortSignal,
-  readsAgain: (attempts: number) => boolean | Promise<boolean> = (attempts) => attempts < 2,
+  readsAgain: (attempts: number, unread: readonly Address[]) => boolean | Promise<boolean> = (attempts) =>
+    attempts < 2,
 ): Promise<ExaminedPlan> {
   const { from, gone, stages } = plan;
   const restarts = stages.flatMap((stage) => rollingWorkOf(stage) ?? []);
@@ -82,7 +83,8 @@ export async function examineFor(
     ];
     const isRefused = readinessOf(known).kind === 'not-ready';
     const unread = isRefused ? [] : await unreadForPlan(platform, exam, verdicts, signal);
-    if (unread.length > 0 && !signal.aborted && (await readsAgain(attempts))) continue;
+    const hosts = unread.flatMap(({ host }) => host ?? []);
+    if (unread.length > 0 && !signal.aborted && (await readsAgain(attempts, hosts))) continue;
     const faults = unread.map(defectFault).map((one) => (added.includes(one.host) ? ofNewMember(one) : one));
     return {
       readiness: readinessOf([...known, ...faults]),

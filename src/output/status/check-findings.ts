@@ -45,6 +45,10 @@ const labels: Readonly<Record<MemberFinding['effect'], Span>> = {
   unchecked: span('dim', 'Not checked'),
 };
 
+export function findingLabel({ code, effect }: MemberFinding): Span {
+  return code === 'not-read' ? span('warn', 'Not read') : labels[effect];
+}
+
 /** So many fit on one screen below the table of three members. */
 const shownGroups = 3;
 
@@ -70,7 +74,7 @@ export function findingBlocks(checks: MemberChecks, details: boolean): readonly 
 }
 
 /** An unread member matters more than advice. */
-function unreadFirst(findings: readonly MemberFinding[]): readonly MemberFinding[] {
+export function unreadFirst(findings: readonly MemberFinding[]): readonly MemberFinding[] {
   return [...findings.filter((one) => !isMinor(one)), ...findings.filter(isMinor)];
 }
 
@@ -81,7 +85,7 @@ function isMinor({ code, effect }: MemberFinding): boolean {
 /** The remedy is not wrapped, because people copy commands from it. */
 function blocksOf([first, ...others]: readonly MemberFinding[]): readonly Block[] {
   if (first === undefined) return [];
-  const { effect, code, host, seen, remedy, commands, log } = first;
+  const { code, host, seen, remedy, commands, log } = first;
   const next = commands?.map(({ purpose, command }) => `${purpose}: ${command}`) ?? [remedy];
   const further = [...new Set(others.flatMap((other) => other.host ?? []))].filter((other) => other !== host);
   const same = others.filter((other) => other.host === host).length;
@@ -90,7 +94,7 @@ function blocksOf([first, ...others]: readonly MemberFinding[]): readonly Block[
     ...(further.length === 0 ? [] : [` Also on ${formatList(further)}.`]),
   ].join('');
   return [
-    list([[labels[effect], ` (${code}): ${host === null ? '' : `${host}: `}${seen}.${also}`]]),
+    list([[findingLabel(first), ` (${code}): ${host === null ? '' : `${host}: `}${seen}.${also}`]]),
     verbatim([...log.map((line) => `  log: ${line}`), ...next.map((line) => `  next: ${line}`)]),
   ];
 }

@@ -2,6 +2,7 @@
 /* oxlint-disable no-restricted-properties -- It escapes text for these formats, and reads none. */
 
 import { oneLine } from '../../model/visible.js';
+import { unreadFirst, findingLabel } from './check-findings.js';
 import { conflictWords } from './health-wording.js';
 import { type StatusVerdict, type ClusterStatus, verdictNames } from './status-schema.js';
 import { judgeStatus, verdictLine } from './verdict.js';
@@ -63,8 +64,8 @@ interface PluginResult {
 export function nagiosResult(status: ClusterStatus): PluginResult {
   const { cluster, failureTolerance, conflicts, checks } = status;
   const judged = judgeStatus(status);
-  const details = (checks?.findings ?? []).map(
-    ({ code, host, seen }) => `${code}: ${host ?? cluster}: ${seen}`,
+  const details = unreadFirst(checks?.findings ?? []).map(
+    (one) => `${findingLabel(one).text} (${one.code}): ${one.host ?? cluster}: ${one.seen}`,
   );
   const lines = [`${cluster}: ${verdictLine(judged).text}`, ...conflicts.map(conflictWords), ...details];
   return pluginResult(judged.verdict, lines, ` | failure_tolerance=${failureTolerance}`);

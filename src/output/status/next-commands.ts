@@ -82,7 +82,7 @@ function repairCommands(
     code === 'cause-unknown'
       ? commands.map(({ command }) => ({
           command,
-          purpose: `unless somebody has stopped ${host} on purpose, start it${checks?.isDeep === true ? '' : '. To check its files first, repeat `status` with --deep'}`,
+          purpose: `unless somebody has stopped ${host} on purpose, start it${checks?.isDeep === true ? '' : ' (`status --deep` can check its files before that)'}`,
         }))
       : [],
   );

@@ -27,7 +27,7 @@ import type { MemberChecks, MemberFinding } from '../../engine/contract/member-c
 import { findingBlocks, weakMembers, weaknessNotes, unreadMembers } from './check-findings.js';
 import type { ClusterStatus, MemberStatus } from './status-schema.js';
 import { isServerRunning } from '../../engine/contract/observation.js';
-import { verdictLine, mayServe, judgeStatus } from './verdict.js';
+import { verdictLine, mayServe, judgeStatus, knownWrites } from './verdict.js';
 
 /** The status of a cluster. During a change, the server list of the leader counts, not that of the file. */
 export function clusterStatus(
@@ -95,8 +95,8 @@ export function withChecks(status: ClusterStatus, checks: MemberChecks): Cluster
   const { failureTolerance: serving } = status;
   // A client port without an answer leaves open whether a server serves. If its log shows a failure, it does not. The port
   // of such a server can be open: ZooKeeper listens before it loads its data.
-  const failing = checks.findings.flatMap(({ effect, host, log }) =>
-    effect === 'cause' && log.length > 0 ? [host] : [],
+  const failing = checks.findings.flatMap(({ effect, host, log, suspended }) =>
+    effect === 'cause' && (log.length > 0 || suspended === true) ? [host] : [],
   );
   const members = status.members.map((member): MemberStatus => {
     const { noAnswerCause, ...rest } = member;
@@ -276,7 +276,8 @@ function statusRows(status: ClusterStatus): readonly (readonly (string | number)
 
 /** What every reader needs first. */
 function healthNotes(status: ClusterStatus): readonly Span[] {
-  const { writes, failureTolerance, run, openRun, lockRefusal, lostLock, checks } = status;
+  const writes = knownWrites(status);
+  const { failureTolerance, run, openRun, lockRefusal, lostLock, checks } = status;
   const unreachable = votingMembersOf(status).filter(mayServe);
   const unread = votingMembersOf(status).filter(
     ({ address, mode }) => mode !== null && checks !== undefined && unreadMembers(checks).includes(address),

@@ -53,3 +53,17 @@ test('the text of a host stays text for Nagios', () => {
     /^ZOOKEEPER WARNING - [^|\n]+\| failure_tolerance=1\n[^|\n]+\n$/,
   );
 });
+
+test('a suspended member is known not to serve', () => {
+  const frozen = { mode: null, noAnswer: 'timed out', noAnswerCause: 'client-port' };
+  const members = sampleStatus().members.map((member) => Object.assign(member, frozen));
+  const findings = members.map(({ address }) =>
+    Object.assign(on('not-serving', address), { suspended: true } as const),
+  );
+  const statuses = [
+    sampleStatus(findings.slice(0, 1), frozen),
+    sampleStatus(findings, {}, { members, writes: 'unknown' }),
+    sampleStatus(findings.slice(0, 1), {}, { members, writes: 'unknown' }),
+  ];
+  expect(statuses.map((status) => judgeStatus(status).verdict)).toEqual(['at-risk', 'failing', 'unknown']);
+});

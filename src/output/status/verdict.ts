@@ -38,9 +38,17 @@ export function isWorking(status: ClusterStatus): boolean {
   return status.writes === 'yes' && failuresOf(status).length === 0;
 }
 
+/** The client ports can leave open what the hosts show: that no member serves. */
+export function knownWrites({ writes, members }: ClusterStatus): ClusterStatus['writes'] {
+  const servesNobody = members.every(
+    ({ mode, running, noAnswer }) => mode === null && running !== null && noAnswer === null,
+  );
+  return writes === 'unknown' && servesNobody ? 'no' : writes;
+}
+
 function failuresOf(status: ClusterStatus): readonly string[] {
   return [
-    ...(status.writes === 'no' ? ['there is no quorum'] : []),
+    ...(knownWrites(status) === 'no' ? ['there is no quorum'] : []),
     ...new Set(status.conflicts.map(({ kind }) => `conflict (${kind})`)),
     ...codesWith(status, ({ effect }) => effect === 'other-data'),
   ];

@@ -21,7 +21,10 @@ export function whyNotServing(read: CheckedMember): MemberFinding | null {
   const condition = conditionOf({ report: service, process: hasProcess(member) ? 'runs' : 'none' });
   if (condition.kind === 'serves' || service.speaksTls === true) return null;
   if (host.state === 'T')
-    return foundOn(member, 'not-serving', 'a signal has suspended its process', { kind: 'continue-process' });
+    return {
+      ...foundOn(member, 'not-serving', 'a signal has suspended its process', { kind: 'continue-process' }),
+      suspended: true,
+    };
   // A limit is not the only reason for closed connections. A server also closes them if it fails to load its data, and
   // after each election if its epoch is later than the leader's (the subject `history`).
   const isExplained = (): boolean =>

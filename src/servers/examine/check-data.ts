@@ -20,6 +20,7 @@ import { type DiskContent, strayWords, strayRemedy } from '../disk/disk-content.
 import { newestFirst } from '../disk/disk-files.js';
 import { hostDisk, type HostDisk } from '../disk/host-disk.js';
 import { readDisk } from '../disk/read-disk.js';
+import { diskErrorFinding } from './data-folders.js';
 import { largeTransactionFindings } from './large-transactions.js';
 import { type CheckedMember, rebuildRemedy, hasProcess } from '../read/read-server.js';
 import { ignoresSuffixSince, suffixedLogs } from '../disk/suffixed-logs.js';
@@ -39,7 +40,15 @@ export async function dataVerdict(
   const disk = await hostDisk(hosts, { address, paths, ...shell });
   const notRead = (reason: string): CheckVerdict =>
     verdictFrom([
-      unchecked('damaged-data', address, reason, 'check these files with `succession status --deep`'),
+      diskErrorFinding(address, reason) ??
+        unchecked(
+          'damaged-data',
+          address,
+          reason,
+          depth === 'every-disk'
+            ? 'check the disk, and the rights of these files'
+            : 'check these files with `succession status --deep`',
+        ),
     ]);
   if (disk.kind === 'unknown') return notRead(disk.reason);
   const reading = await readDisk(disk, { transfer: depth === 'every-disk' ? 'as-needed' : 'never', say });
@@ -86,7 +95,10 @@ function damageFindings(
   if (damage !== null && certain.includes(damage.kind)) return defect(damage.reason);
   if (brokenFiles[0] !== undefined) return defect(brokenFiles[0]);
   if (damage?.kind === 'unreadable')
-    return [unchecked('damaged-data', address, damage.reason, 'check the disk')];
+    return [
+      diskErrorFinding(address, damage.reason) ??
+        unchecked('damaged-data', address, damage.reason, 'check the disk'),
+    ];
   // Without the folder itself, `logFolderFindings` has said so.
   if (damage?.kind === 'no-logs' && isStopped && host.disk.length === 2)
     return [

@@ -3,6 +3,7 @@
 import { memberFinding, type MemberFinding, unchecked } from '../../engine/contract/member-checks.js';
 import { trustsEmptyKey } from '../../model/change/release-notes.js';
 import { compareVersions, needsSnapshotSince } from '../../model/change/upgrade.js';
+import type { Address } from '../../model/ensemble.js';
 import { quote } from '../../remote/quote.js';
 import { type CheckedMember, isSettingOn, rebuildRemedy, hasProcess, foundOn } from '../read/read-server.js';
 
@@ -61,6 +62,17 @@ export function logFolderFindings({
   const seen = `it has snapshots, but ${paths.log}/version-2 with its logs does not exist`;
   const remedy = `check that the disk of ${paths.log} is mounted. Do not start the server without its logs`;
   return [memberFinding('damaged-data', address, seen, remedy)];
+}
+
+/** An error of the disk itself is a defect, and no limit of our account: the next start would meet it too. */
+export function diskErrorFinding(address: Address, reason: string): MemberFinding | null {
+  if (!/Input\/output error|I\/O error|Structure needs cleaning|Stale file handle/.test(reason)) return null;
+  return memberFinding(
+    'damaged-data',
+    address,
+    reason,
+    'repair its disk, or replace the member. Do not restart it before that',
+  );
 }
 
 export function openLogFindings(member: CheckedMember): MemberFinding[] {

@@ -29,6 +29,7 @@ import {
 } from '../history/served-history.js';
 import { wasGivenUp, isFromBeforeRecovery } from '../keep/given-up.js';
 import { type CheckedMember, hasProcess } from '../read/read-server.js';
+import { diskErrorFinding } from './data-folders.js';
 
 /** Where the writes are. `backup`: null for the disk of `host` itself. `before`: for `recover --before`. */
 interface OtherData {
@@ -126,7 +127,10 @@ async function findingsOn(search: Search, member: CheckedMember): Promise<readon
   const listed = served?.kind === 'served' ? served.disks.find(({ name }) => name === address) : undefined;
   const disk = listed ?? (await hostDisk(search.ports, ownerOf(member)));
   if (disk.kind === 'unknown')
-    return [notCompared(address, serves, `its files can't be listed: ${disk.reason}`)];
+    return [
+      (search.depth === 'quick' && serves ? diskErrorFinding(address, disk.reason) : null) ??
+        notCompared(address, serves, `its files can't be listed: ${disk.reason}`),
+    ];
   const findings = [...(await diskFindings(search, disk, member))];
   // The newest first, and one after the other: an SSH server allows ten sessions.
   for (const backup of search.depth === 'causes' ? [] : disk.backups.toReversed())

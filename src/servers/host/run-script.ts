@@ -31,6 +31,7 @@ export type HostAnswer =
       readonly kind: 'answered';
       readonly lines: ReturnType<typeof hostLines>;
       readonly values: ReadonlyMap<string, string>;
+      readonly stderr: string;
     }
   /**
    * `ran`: the script itself failed, so the same script will fail again. Otherwise the host was not reached.
@@ -50,7 +51,7 @@ export async function runHostScript(
   if (isBrief && result.status === 0) answered();
   const lines = hostLines(result.stdout);
   const values = new Map(lines.map(([key, value]) => [key, withoutNul(value)]));
-  if (result.status === 0) return { kind: 'answered', lines, values };
+  if (result.status === 0) return { kind: 'answered', lines, values, stderr: result.stderr };
   const failure = [values.get('failed') ?? '', values.get('detail') ?? ''].filter((text) => text !== '');
   const reason = failure.join(': ') || `status ${result.status}: ${result.stderr.trim().slice(-300)}`;
   return { kind: 'unknown', reason, ran: true };
@@ -104,7 +105,11 @@ export async function readHost<Values extends object>(
       obstacle: ran ? 'script-failed' : 'no-answer',
     };
   }
-  return parseLines(address, answer.lines, schema);
+  const parsed = parseLines(address, answer.lines, schema);
+  const error = answer.stderr.trim().split('\n').at(-1)?.slice(-300) ?? '';
+  return parsed.kind === 'known' || error === ''
+    ? parsed
+    : { ...parsed, reason: `${parsed.reason}, after the error: ${error}` };
 }
 
 /** Parses the lines that a script has printed, as {@link readHost} does. */

@@ -27,7 +27,7 @@ import { type Sent, streamFile } from './stream-file.js';
 const beginCopyFile = shellFile(new URL('./shell/begin-copy.sh', import.meta.url));
 const sendFile = shellFile(new URL('./shell/send-file.sh', import.meta.url));
 const filePartFile = shellFile(new URL('./shell/file-part.sh', import.meta.url), ['file', 'from', 'to']);
-const receiveFile = shellFile(new URL('./shell/receive-file.sh', import.meta.url), ['name', 'source']);
+const receiveFile = shellFile(new URL('./shell/receive-file.sh', import.meta.url), ['new_name', 'source']);
 const endCopyFile = shellFile(new URL('./shell/end-copy.sh', import.meta.url), ['checksums']);
 
 /** Longer than a script waits for an earlier one on its host (lock.sh). */
@@ -122,7 +122,7 @@ async function copyFile(
         send: (output, signal) => send(part, output, signal),
         to: targets.filter((address) => !own.includes(address)),
         receive: (address, input, signal) =>
-          runOn({ ...hosts, signal }, address, receiveFile({ name, source: 'cat' }), {
+          runOn({ ...hosts, signal }, address, receiveFile({ new_name: name, source: 'cat' }), {
             input,
             limitMs: transferLimitMs,
           }),
@@ -132,9 +132,14 @@ async function copyFile(
       hosts.signal,
     ),
     onEachHost(own, (address) =>
-      runOn(hosts, address, [backup?.script(part) ?? [], receiveFile({ name, source: 'file_part' })], {
-        limitMs: diskWorkLimitMs(partBytes([part])),
-      }),
+      runOn(
+        hosts,
+        address,
+        [backup?.script(part) ?? [], receiveFile({ new_name: name, source: 'file_part' })],
+        {
+          limitMs: diskWorkLimitMs(partBytes([part])),
+        },
+      ),
     ),
   ]);
   return sent.kind === 'sent' && copied.kind !== 'done' ? copied : sent;

@@ -5,6 +5,7 @@ import { type Check, checked, type CheckResult, runChecks } from '../../../engin
 import { hostFault, hostHint, type HostProblem, ofNewMember } from '../../../engine/contract/host-problem.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { KnownObserver } from '../../../engine/contract/observer.js';
+import { unreadRemedy } from '../../../engine/contract/verdict.js';
 import { otherUse } from '../../../engine/observe/other-ensemble.js';
 import { missingFrom } from '../../../model/change.js';
 import { type Address, addressesIn, idOf } from '../../../model/ensemble.js';
@@ -182,7 +183,7 @@ function checkReadable({ unknown }: Subject): CheckResult {
       hostFault(
         address,
         reason,
-        `let the account of ssh.user read it, set ssh.sudo, or correct the path in the cluster file; if the machine is lost, plan with --gone ${address}`,
+        `let the account of ssh.user read it, set ssh.sudo, or correct its \`paths\` or \`commands\` in the cluster file; if the machine is lost, plan with --gone ${address}`,
       ),
     ),
   );
@@ -279,7 +280,7 @@ async function readResourcesOf(
     // These hosts have just answered `observeHost`, so the connection is not the cause.
     problems: answers
       .filter((answer) => answer.kind === 'unknown')
-      .map(({ address, reason }) => hostFault(address, reason, `check ${address}`)),
+      .map(({ address, reason }) => hostFault(address, reason, unreadRemedy)),
   };
 }
 

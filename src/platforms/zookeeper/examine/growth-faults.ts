@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { unreadRemedy } from '../../../engine/contract/verdict.js';
 import { isLoopback } from '../../../model/address.js';
 import { observerChangeOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
@@ -70,7 +71,7 @@ export async function growthFaults(
   const listensAt = listenAddress(cluster, host, made.files);
   const script = hostScript(host, readStandaloneFile({ listen_name: listensAt ?? '' }));
   const answer = await readServer(hosts, host, script, answerSchema);
-  if (answer.kind === 'unknown') return [hostFault(address, answer.reason, `check ${address}`)];
+  if (answer.kind === 'unknown') return [hostFault(address, answer.reason, unreadRemedy)];
   return judgeGrowth(host, listensAt, answer);
 }
 

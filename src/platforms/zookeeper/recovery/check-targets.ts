@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
-import { unreadFinding } from '../../../engine/contract/verdict.js';
+import { unreadFinding, unreadRemedy } from '../../../engine/contract/verdict.js';
 import { defectFault } from '../../../engine/observe/member-problems.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { watchAnswers } from '../../../servers/examine/lost-answers.js';
@@ -70,9 +70,7 @@ async function checkResources(hosts: ClusterHosts, subject: Targets): Promise<re
   const ofTargets = await Promise.all(targets.map((target) => checkTarget(hosts, subject, target, models)));
   return [
     ...answers.flatMap((answer) =>
-      answer.kind === 'known'
-        ? hostFaults(answer)
-        : [hostFault(answer.address, answer.reason, `check ${answer.address}`)],
+      answer.kind === 'known' ? hostFaults(answer) : [hostFault(answer.address, answer.reason, unreadRemedy)],
     ),
     ...ofTargets.flat(),
   ];
@@ -99,7 +97,7 @@ async function checkTarget(
     openPorts(connectorOver(hosts.transport), view.dial, ports, hosts.signal),
     missingFiles(hosts, view, zooCfg, { members, account }),
   ]);
-  if (reading.kind === 'unknown') return [hostFault(address, reading.reason, `check ${address}`)];
+  if (reading.kind === 'unknown') return [hostFault(address, reading.reason, unreadRemedy)];
   return [
     ...ofSettings,
     ...hostFaults(reading),

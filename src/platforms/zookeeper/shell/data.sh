@@ -1,5 +1,6 @@
 # Functions that wipe the disk of a member, or move snapshots and transaction logs onto it.
 
+. ../../../servers/host/shell/server.sh
 . ../../../servers/read/shell/host.sh
 . ../../../servers/read/shell/second-server.sh
 . ../../../servers/change/shell/files.sh

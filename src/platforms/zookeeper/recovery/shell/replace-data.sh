@@ -3,6 +3,7 @@
 # Standard input: see `read_new_files`.
 
 . ../../../../servers/read/shell/host.sh
+. ../../../../servers/change/shell/files.sh
 . ../../../../servers/recovery/shell/claim.sh
 . ../../../../servers/recovery/shell/new-data.sh
 
