@@ -13,7 +13,7 @@ import { notReady } from '../contract/host-problem.js';
 import { type MemberFinding, needsRebuild } from '../contract/member-checks.js';
 import { hostsOfOpenSteps, isRollback, type RunState, stepsTakenIn } from '../journal/run-state.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
-import { unreadForStep } from '../observe/evidence.js';
+import { unreadForStep, type Reliance } from '../observe/evidence.js';
 import { correctionOf } from '../observe/failure-causes.js';
 import { defectFault, defectsAgainst, examineFor, reliedOnBy } from '../observe/member-problems.js';
 import { type Run, interruptionOf } from '../run/run.js';
@@ -90,20 +90,7 @@ export async function defectBeforeStep(
 ): Promise<Failure | 'read-again' | null> {
   const { log, platform, signal } = run;
   const state = log.state();
-  // During a planned outage no step is checked. So the step that begins it answers for all up to the next leader.
-  const ahead = [step, ...remaining.slice(1)];
-  const untilLeader = ahead.slice(
-    0,
-    Math.max(
-      0,
-      ahead.findIndex(({ serving }) => serving.length > 0),
-    ) + 1,
-  );
-  const reliances = untilLeader.map((one) => reliedOnBy(stage, one, servingOf(gate.services)));
-  const relied = {
-    restarts: reliances.flatMap(({ restarts }) => restarts),
-    votes: reliances.flatMap(({ votes }) => votes),
-  };
+  const relied = reliedOnUntilLeader(stage, [step, ...remaining.slice(1)], servingOf(gate.services));
   const members = [...new Set([...relied.restarts, ...relied.votes])];
   if (members.length === 0 || isRollback(state) || stageState.leader === null) return null;
   const request = { members, settings: newSettingsOf(stage), passingLists: [stage.from, stage.ensemble] };
@@ -121,6 +108,18 @@ export async function defectBeforeStep(
   if (found.length === 0 && (await awaitNextReading(run, sinceMs))) return 'read-again';
   const expected = `members that are ready for ${stepVerb(step.kind, stage)} ${step.host}`;
   return { ...notReady(defects.map(defectFault), expected), ...afterDefects(state, defects) };
+}
+
+/** During a planned outage no step is checked. So the step that begins it answers for all restarts up to the next leader. */
+function reliedOnUntilLeader(
+  stage: Stage,
+  steps: readonly [PlannedStep, ...PlannedStep[]],
+  servingNow: readonly Address[],
+): Reliance {
+  const last = steps.findIndex(({ serving }) => serving.length > 0);
+  const later = steps.slice(1, last + 1).flatMap((step) => reliedOnBy(stage, step, servingNow).restarts);
+  const { restarts, votes } = reliedOnBy(stage, steps[0], servingNow);
+  return { restarts: [...restarts, ...later], votes };
 }
 
 /** The same run, whose gates do not report that all checks pass while the next step waits for an unread member. */

@@ -1,5 +1,5 @@
 # Prints all that discovery needs to know about one server. Read-only.
-# `processSchema` in managers/server-process.ts explains each key.
+# `processSchema` in ../server-process.ts explains each key.
 #
 # The functions share these variables:
 #   id         the process id of the server, or 0 if it is stopped

@@ -1,5 +1,5 @@
 # Reads the files that the zoo.cfg of a server names. Read-only.
-# `filesSchema` in managers/server-process.ts explains each key. All paths are those on the host.
+# `filesSchema` in ../server-process.ts explains each key. All paths are those on the host.
 
 . ../../host/shell/server.sh
 . ./say-file.sh

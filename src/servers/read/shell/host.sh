@@ -1,4 +1,4 @@
-# The start of every script for a host of a plain ensemble: finds the files and the process of its server.
+# The start of every script for a plain host or a pod: finds the files and the process of its server.
 #
 # Afterwards `configuration`, `data` and `log` are paths on the host, also if the server runs in a container.
 
