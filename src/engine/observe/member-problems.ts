@@ -190,7 +190,7 @@ export function reliedOnBy(
   const keepsDisk = [from, ensemble].every((list) => idOf(list, host) !== undefined) && !fresh.includes(host);
   const voters = elections > 0 ? serving.filter((voter) => voter !== host && servingNow.includes(voter)) : [];
   // A member that will leave can have to restart before that.
-  return { restarts: keepsDisk || kind === 'update' ? [host] : [], votes: voters };
+  return { restarts: keepsDisk || kind === 'update' || kind === 'restart' ? [host] : [], votes: voters };
 }
 
 /** The findings that forbid a step. A defect of any other member does not: the step does not rely on it. */

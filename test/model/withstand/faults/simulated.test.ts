@@ -162,6 +162,7 @@ async function attemptWithDefect(seed: number): Promise<Tried> {
 
 test('no run restarts a member with a hidden defect, whichever readings are lost', slow, async (context) => {
   const tries: Tried[] = [];
-  for (const seed of seeds(24, 600)) tries.push(await attemptWithDefect(seed));
+  // 19: a planned outage. 61: a standalone server grows. 137: the leader restarts before it leaves.
+  for (const seed of new Set([...seeds(24, 600), 19, 61, 137])) tries.push(await attemptWithDefect(seed));
   judge(context, 'Faults: simulation', tries);
 });
