@@ -8,7 +8,7 @@ import { parseSync, Visitor } from 'oxc-parser';
 import { expect, test } from 'vitest';
 import { buildProgram } from '../../../src/cli/program.js';
 import { processTerminal } from '../../../src/cli/terminal/terminal.js';
-import { failureCodes } from '../../../src/engine/contract/failure.js';
+import { explainedCodes } from '../../../src/output/status/failure-pages.js';
 
 const root = join(import.meta.dirname, '../../..');
 const program = await buildProgram(processTerminal(), () => undefined, null);
@@ -61,7 +61,7 @@ function* unknownWords(line: string): Iterable<string> {
   const part = command.commands.find((one) => one.name() === first);
   if (/^[a-z][a-z-]+$/.test(first)) {
     if (name === 'lab' && part === undefined) yield first;
-    if (name === 'explain' && !failureCodes.some((code) => code === first)) yield first;
+    if (name === 'explain' && !explainedCodes.some((code) => code === first)) yield first;
   }
   for (const option of matches(line, /(?<= )(--[a-z][a-z-]*)(?![\w…-])/g))
     if (!hasOption([program, part ?? command], option)) yield option;
