@@ -63,7 +63,7 @@ export function memberOn(host: HostServers, named?: string): MemberReading {
           `change it with that program, because Succession does not handle embedded servers. It handles those that ${mainClass} runs, as zkServer.sh does`,
         );
   const found = membersIn(readings);
-  const isListed = found.some(({ servers }) => servers.some((server) => hasAddress(server, asked)));
+  const isListed = found.some(({ servers }) => servers.some((server) => isListedAt(server, asked)));
   const [first, other] = membersAt(asked, found);
   if (first !== undefined && other === undefined) return { kind: 'member', member: first };
   // Another server of the ensemble runs on this machine.
@@ -162,14 +162,14 @@ function filesOf({ configuration, text, dynamicName, dynamic, myid }: ServerProc
 /** Servers of one machine can have an address each: in the lists, or for clients. */
 function membersAt(address: Address, members: readonly FoundMember[]): readonly FoundMember[] {
   const named = members.filter(({ id }) =>
-    members.some(({ servers }) => servers.some((server) => server.id === id && hasAddress(server, address))),
+    members.some(({ servers }) => servers.some((server) => server.id === id && isListedAt(server, address))),
   );
   return named.length > 0
     ? named
     : members.filter(({ settings }) => canonicalHost(settings.get('clientPortAddress') ?? '') === address);
 }
 
-export function hasAddress({ client, addresses }: ListedServer, address: Address): boolean {
+export function isListedAt({ client, addresses }: ListedServer, address: Address): boolean {
   return [client, ...addresses].some((place) => place !== null && canonicalHost(place.host) === address);
 }
 

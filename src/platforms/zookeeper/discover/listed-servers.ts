@@ -10,7 +10,7 @@ import {
   noMember,
   type FoundMember,
   type MemberReading,
-  hasAddress,
+  isListedAt,
   isOnOneMachine,
 } from '../../../servers/discover/found-member.js';
 import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
@@ -38,7 +38,7 @@ export function witnesses(
   filed: readonly Address[],
 ): readonly FoundMember[] {
   const countOf = ({ asked, servers }: FoundMember): number =>
-    filed.filter((address) => address === asked || servers.some((server) => hasAddress(server, address)))
+    filed.filter((address) => address === asked || servers.some((server) => isListedAt(server, address)))
       .length;
   const running = membersIn(preferRunning(readings));
   const most = Math.max(0, ...running.map(countOf));
