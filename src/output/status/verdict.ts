@@ -13,7 +13,7 @@ export interface JudgedStatus {
   readonly reasons: readonly string[];
 }
 
-/** What is known to be wrong counts before what is not known. Only an ensemble that was read completely is healthy. */
+/** What is known to be wrong counts before what is not known. An ensemble with an unread member is never healthy. */
 export function judgeStatus(status: ClusterStatus): JudgedStatus {
   const failures = failuresOf(status);
   if (failures.length > 0) return { verdict: 'failing', reasons: failures };
@@ -72,7 +72,7 @@ function risksOf(status: ClusterStatus): readonly string[] {
   return [
     ...absent.map(({ address, running }) => `${address} does not ${running === null ? 'answer' : 'serve'}`),
     ...codesWith(status, (finding) => weakensMember(finding) || runningOut.includes(finding.code)),
-    // It has served during the survey, and no longer during the checks.
+    // Example: zk1 is a follower in the table, and has crashed before its checks.
     ...codesWith(
       status,
       ({ effect, host }) =>

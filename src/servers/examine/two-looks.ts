@@ -71,7 +71,7 @@ const aboutSockets: readonly CheckName[] = ['election-port', 'peers', 'service']
 function refutes(other: Look, { look, check, member, defect }: FoundDefect, isLater: boolean): boolean {
   const { kind, findings } = verdictIn(other.verdicts, check, member);
   const state = other.states.get(member);
-  // Most checks compare members.
+  // Most checks compare members. Example: a look that has not read zk2 can't refute that zk2 fails to reach zk1.
   const knowsLess = unreadIn(other).some((host) => !unreadIn(look).includes(host));
   if (knowsLess || findings.some(({ code }) => code === defect.code)) return false;
   if (aboutSockets.includes(check) && isLater && state === 'stopped') return true;
