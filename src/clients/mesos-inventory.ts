@@ -3,6 +3,7 @@
 import { isIPv4 } from 'node:net';
 import * as z from 'zod';
 import { requestService, type HttpAnswer, type ServiceOptions } from './http.js';
+import { mesosRole, stuckWords, leadershipIn } from './mesos.js';
 
 const masterPort = 5050;
 /** An agent takes 1 to 5 KB. */
@@ -66,12 +67,17 @@ export async function findMesosLeader(
   const schema = z.record(z.string(), z.number());
   for (const address of masters) {
     const response = await requestService(address, masterPort, 'metrics/snapshot', schema, options);
-    if (response.kind === 'answered' && response.value['master/elected'] === 1) {
+    if (response.kind !== 'answered') {
+      reasons.push(`${address}: ${response.reason}`);
+      continue;
+    }
+    const role = mesosRole(leadershipIn(response.value));
+    if (role === 'leads') {
       // A removal is scheduled after 20 missed pings, and canceled if the agent answers before the rate limit lets it pass.
       const count = (name: string): number => response.value[`master/slave_unreachable_${name}`] ?? 0;
       return { address, removals: count('scheduled') - count('canceled') };
     }
-    reasons.push(`${address}: ${response.kind === 'answered' ? 'does not lead' : response.reason}`);
+    reasons.push(`${address}: ${role === 'stuck' ? stuckWords : 'does not lead'}`);
   }
   return { reason: `no Mesos master leads (${reasons.join('; ')})` };
 }

@@ -9,6 +9,14 @@ import { hasCode } from './zookeeper/error.js';
 import type { Connector } from './connector.js';
 import { type LoadAccess, plainAccess } from './zookeeper/access.js';
 
+/** The metrics that say whether a master works. */
+export const mesosMetrics = {
+  elected: 'master/elected',
+  /** Absent until the master has read its registry (`_registry_size_bytes` in src/master/registrar.cpp of Mesos). */
+  registry: 'registrar/registry_size_bytes',
+  recovered: 'registrar/log/recovered',
+} as const;
+
 /** The state of a master's replica of one replicated log. */
 interface MesosLog {
   /** Whether the replica votes, and holds all entries. */
@@ -39,15 +47,30 @@ export async function queryMesosMaster(
   const response = await requestService(address, 5050, 'metrics/snapshot', metricsSchema, options);
   if (response.kind !== 'answered') return response;
   const metrics = response.value;
-  const registrar = logOf(metrics, 'registrar/log/recovered');
-  const elected = metrics['master/elected'];
-  if (registrar === null || elected === undefined)
+  const registrar = logOf(metrics, mesosMetrics.recovered);
+  if (registrar === null || !(mesosMetrics.elected in metrics))
     return { kind: 'unreadable', reason: 'the metrics lack registrar/log/recovered or master/elected' };
   const overlay = logOf(metrics, overlayRecovered);
-  // The metric is absent until then (`_registry_size_bytes` in src/master/registrar.cpp of Mesos).
-  const hasRegistry = 'registrar/registry_size_bytes' in metrics;
-  return { kind: 'answered', value: { elected: elected === 1, hasRegistry, registrar, overlay } };
+  return { kind: 'answered', value: { ...leadershipIn(metrics), registrar, overlay } };
 }
+
+type Leadership = Pick<MesosMasterReading, 'elected' | 'hasRegistry'>;
+
+export function leadershipIn(metrics: Readonly<Record<string, number>>): Leadership {
+  return { elected: metrics[mesosMetrics.elected] === 1, hasRegistry: mesosMetrics.registry in metrics };
+}
+
+/**
+ * `stuck`: elected, but without its registry. Such a master does no work, and its `/slaves` lists no agent. It asks the replicas
+ * only once, as soon as ZooKeeper names a quorum of them (`ImplicitPromiseProcess` in src/log/consensus.cpp). Stopped and empty
+ * replicas count for that quorum, but do not vote. With too few votes, the master ends after 60 s.
+ */
+export function mesosRole({ elected, hasRegistry }: Leadership): 'leads' | 'stuck' | 'standby' {
+  if (!elected) return 'standby';
+  return hasRegistry ? 'leads' : 'stuck';
+}
+
+export const stuckWords = 'is elected, but has not read its registry';
 
 function logOf(metrics: Readonly<Record<string, number>>, key: string): MesosLog | null {
   const recovered = metrics[key];
@@ -95,23 +118,27 @@ async function throughFirst(
 }
 
 async function replicasIn(connection: Connection): Promise<MesosReplicas> {
-  try {
-    await syncServer(connection);
-    const names = (await listChildren(connection, replicasPath)).value;
-    const nodes = await Promise.all(
-      names.map((name) =>
-        readNode(connection, `${replicasPath}/${name}`).then(
-          ({ value }) => value.toString('utf8'),
-          // The node disappeared after the list was read.
-          (error: unknown) => (hasCode(error, 'NONODE') ? null : Promise.reject(error)),
-        ),
-      ),
+  const nodes = await replicaNodes(connection);
+  return { kind: 'read', count: nodes.length, addresses: nodes.flatMap(({ address }) => address ?? []) };
+}
+
+/** The znode of each replica. It contains a name such as `log-replica(1)@10.0.0.1:5050`. */
+export async function replicaNodes(
+  connection: Connection,
+): Promise<readonly { readonly path: string; readonly address: string | undefined }[]> {
+  await syncServer(connection);
+  const names = await listChildren(connection, replicasPath).then(({ value }) => value, noneIfGone);
+  const nodes = names.map(async (name) => {
+    const path = `${replicasPath}/${name}`;
+    return readNode(connection, path).then(
+      ({ value }) => [{ path, address: /(?:\d{1,3}\.){3}\d{1,3}/.exec(value.toString('utf8'))?.[0] }],
+      noneIfGone,
     );
-    const alive = nodes.filter((node) => node !== null);
-    const addresses = alive.flatMap((node) => /(?:\d{1,3}\.){3}\d{1,3}/.exec(node)?.[0] ?? []);
-    return { kind: 'read', count: alive.length, addresses };
-  } catch (error) {
-    if (hasCode(error, 'NONODE')) return { kind: 'read', count: 0, addresses: [] };
-    throw error;
-  }
+  });
+  return (await Promise.all(nodes)).flat();
+}
+
+function noneIfGone(error: unknown): never[] {
+  if (hasCode(error, 'NONODE')) return [];
+  throw error;
 }

@@ -2,8 +2,10 @@
 // only waits longer. The platform says which of them a cluster allows, and takes them.
 //
 // - `early-start`: the dependent service of an updated member starts as soon as that member's own ZooKeeper serves.
-// - `early-start-at-new-size`: the same, in a stage that changes the number of members.
-// - `leader-node`: when the process of the dependent service's leader has ended, the run deletes its ephemeral znode.
+//   In a stage that changes the number of members, it waits until as many serve as the platform demands. That still saves the
+//   time until the supervisor reports them.
+// - `early-start-at-new-size`: it does not wait for them in such a stage either.
+// - `leader-node`: when the process of the dependent service's leader has ended, the run deletes its ephemeral znodes.
 // - `unreachable-route`: during an election, the members do not wait for a lost machine (`slow-elections.ts`).
 
 import { type Address, type Ensemble, sameEnsemble } from '../model/ensemble.js';
@@ -25,8 +27,15 @@ export function usualGate({ serviceGate }: GateBasis): ServiceGate {
 /** The shortcut by which updated members start early in a change from one list to the other, or null. */
 export function earlyStartIn(basis: GateBasis, from: Ensemble, to: Ensemble): Shortcut | null {
   if (usualGate(basis) === 'own' || sameEnsemble(from, to)) return null;
-  const needed = from.length === to.length ? 'early-start' : 'early-start-at-new-size';
-  return basis.shortcuts?.includes(needed) === true ? needed : null;
+  const fitting: readonly Shortcut[] =
+    from.length === to.length ? ['early-start'] : ['early-start-at-new-size', 'early-start'];
+  return fitting.find((shortcut) => basis.shortcuts?.includes(shortcut)) ?? null;
+}
+
+/** What the dependent service of an updated member waits for in a change from one list to the other. */
+export function gateOfUpdated(basis: GateBasis, from: Ensemble, to: Ensemble): ServiceGate {
+  const skipsGate = from.length === to.length ? 'early-start' : 'early-start-at-new-size';
+  return earlyStartIn(basis, from, to) === skipsGate ? 'own' : usualGate(basis);
 }
 
 /** The gate that the order of the steps must respect. Empty if only ZooKeeper decides the order. */
@@ -36,7 +45,7 @@ export function gateOfOrder(
   to: Ensemble,
 ): { readonly serviceGate?: ServiceGate } {
   if (basis.shortcuts === undefined) return {};
-  return { serviceGate: earlyStartIn(basis, from, to) === null ? usualGate(basis) : 'own' };
+  return { serviceGate: gateOfUpdated(basis, from, to) };
 }
 
 /** The lost machines that elections wait for. */

@@ -46,6 +46,10 @@ export interface StepShortcuts {
   readonly ensemble: Ensemble;
   /** For an early start: those of `serving` that have the new server list, and are not new. */
   readonly updated: { readonly before: readonly Address[]; readonly after: readonly Address[] };
+  /** Whether an early start must first see all of `serving` serve. */
+  readonly waitsForOthers: boolean;
+  /** The largest quorum of the other members: any of them can lead the dependent service next. */
+  readonly quorum: number;
   /** The members that vote in the election of this step, and a lost machine on their list. */
   readonly routes: readonly { readonly member: Address; readonly lost: Address }[];
 }

@@ -88,6 +88,10 @@ export interface Condition {
   readonly failureCode: FailureCode | null;
   /** The servers that keep the condition from passing. */
   readonly about: readonly Address[];
+  /** What to do if the condition does not pass in time. Absent: read the log of ZooKeeper. */
+  readonly remedy?: string;
+  /** An elected leader of the dependent service that does not work, although its quorum runs. */
+  readonly stuckLeader?: Address;
   /** For programs that follow a run on DC/OS: whether a Mesos master led in this sample. At most one condition says that. */
   readonly mesosLeader?: 'elected' | 'none' | 'unknown';
 }

@@ -103,6 +103,8 @@ export interface PlatformDependent {
     members: readonly Address[],
     signal: AbortSignal,
   ) => Promise<DependentState>;
+  /** Restarts only this service on `address`, if it runs. Null, or why that is not known to have begun. */
+  restart(address: Address, signal: AbortSignal): Promise<string | null>;
   /**
    * Whether it can run on every member at this point of the stage. On DC/OS it waits until all masters have the same list,
    * and the run must not take a quiet time in that state. Pure.

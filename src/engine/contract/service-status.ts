@@ -21,6 +21,29 @@ export const serviceStatusSchema = z.object({
     .readonly(),
   /** Services that refused every question, and why. */
   refusals: z.array(z.object({ service: z.string(), reason: z.string() })).readonly(),
+  /** The service that has a leader and a quorum of its own: Mesos. Absent before 0.4.0. */
+  dependent: z
+    .object({
+      service: z.string(),
+      /** Whether a leader works, and a quorum votes. */
+      works: z.enum(['yes', 'no', 'unknown']),
+      /** Null: no member is known to lead and to work. */
+      leader: address.nullable(),
+      /** How many further members can fail, at least. */
+      failureTolerance: count,
+      /** The worst first. `host` is null for the whole service. `unchecked`: something was not read. */
+      findings: z
+        .array(
+          z.object({
+            effect: z.enum(['outage', 'risk', 'unchecked']),
+            host: address.nullable(),
+            seen: z.string(),
+            remedy: z.string(),
+          }),
+        )
+        .readonly(),
+    })
+    .optional(),
 });
 
 export type ServiceStatus = z.infer<typeof serviceStatusSchema>;

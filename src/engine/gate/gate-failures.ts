@@ -67,7 +67,10 @@ export function notMet(what: string, conditions: readonly Condition[], services:
   const failure = gateFailure(services, {
     message: `${what}: ${open.map(({ label, seen }) => `${label} (${seen})`).join('; ')}`,
     expected: open.map(({ label }) => label).join(', '),
-    next: [remedyFor(open)],
+    next:
+      open.length === 0
+        ? [remedyFor(open)]
+        : [...new Set(open.map(({ remedy }) => remedy ?? remedyFor(open)))],
   });
   // A server behind a broken tunnel can be healthy, so advice to read its log would mislead.
   const awaited = new Set(open.flatMap((condition) => condition.about));

@@ -62,6 +62,8 @@ export type GateResult =
       readonly about: readonly Address[];
       /** The leader in the last sample. */
       readonly leader: Address | null;
+      /** Set if the gate has ended because of {@link GateWait.stuckMs}. */
+      readonly stuckLeader?: Address;
     }
   /** The operator has stopped the run at once. */
   | { readonly kind: 'interrupted' };
@@ -103,6 +105,8 @@ export interface GateWait {
    * then counts as a break, with the limit `breakMs`.
    */
   readonly hasPassed?: boolean;
+  /** The gate fails when the same `stuckLeader` has lasted this long. Default: it waits as for any condition. */
+  readonly stuckMs?: number | undefined;
 }
 
 /**
@@ -229,6 +233,8 @@ export interface GateState {
   readonly writesTestedFor: number | null;
   /** When many requests in flight first kept the gate from passing. Null if they never have. */
   readonly busySince: number | null;
+  /** The `stuckLeader` of the last sample, if there was one. */
+  readonly stuck: { readonly host: Address; readonly since: number } | null;
 }
 
 /** The state before the first sample. */
@@ -240,6 +246,7 @@ export function beginGate(startedAt: number, { hasPassed }: GateWait): GateState
     movedAt: startedAt,
     writesTestedFor: null,
     busySince: null,
+    stuck: null,
   };
 }
 
@@ -289,11 +296,19 @@ export function judgeSample(
   const inFlight = wait.elects === true ? fewInFlight(expectation, services) : [];
   const isBusy = verdict.kind === 'held' && inFlight.length > 0;
   const busySince = isBusy ? (state.busySince ?? atMs) : state.busySince;
-  const next = { ...state, watch: watched, digests, copies, movedAt, busySince };
+  const next = {
+    ...state,
+    watch: watched,
+    digests,
+    copies,
+    movedAt,
+    busySince,
+    stuck: stuckIn(sample, state),
+  };
   const waitsForCalm = isBusy && busySince !== null && atMs - busySince < settings.holdMs;
   return {
     next,
-    decision: waitsForCalm ? { kind: 'wait' } : decideGate(next, sample, conditions, verdict),
+    decision: waitsForCalm ? { kind: 'wait' } : decideGate(next, sample, conditions, verdict, wait),
     progress: {
       conditions: [...conditions, ...inFlight],
       services,
@@ -303,6 +318,12 @@ export function judgeSample(
       holdMs,
     },
   };
+}
+
+function stuckIn({ platformConditions, atMs }: GateSample, { stuck }: GateState): GateState['stuck'] {
+  const [host] = platformConditions.flatMap(({ stuckLeader }) => stuckLeader ?? []);
+  if (host === undefined) return null;
+  return stuck?.host === host ? stuck : { host, since: atMs };
 }
 
 function conditionsOf(sample: GateSample, digests: DigestTracks): readonly Condition[] {
@@ -344,6 +365,7 @@ function decideGate(
   sample: GateSample,
   conditions: readonly Condition[],
   verdict: WatchVerdict,
+  { stuckMs = Infinity }: GateWait,
 ): GateDecision {
   const { services, copies } = sample;
   const seeds = seedsWithoutData(sample);
@@ -352,8 +374,12 @@ function decideGate(
     result: failedAt(sample, failure, about),
   });
   switch (verdict.kind) {
-    case 'waiting':
-      return { kind: 'wait' };
+    case 'waiting': {
+      const { stuck } = state;
+      if (stuck === null || sample.atMs - stuck.since < stuckMs) return { kind: 'wait' };
+      const failure = notMet(`conditions not met within ${seconds(stuckMs)} s`, conditions, services);
+      return { kind: 'end', result: { ...failedAt(sample, failure), stuckLeader: stuck.host } };
+    }
     case 'held':
       return state.writesTestedFor === state.watch.passingSince
         ? { kind: 'end', result: passedAt(sample, verdict) }
@@ -389,7 +415,11 @@ function passedAt(
   return { kind: 'passed', askedAtMs, heldMs, evidence, services, expectation, longestBreakMs };
 }
 
-function failedAt({ leader }: GateSample, failure: Failure, about: readonly Address[] = []): GateResult {
+function failedAt(
+  { leader }: GateSample,
+  failure: Failure,
+  about: readonly Address[] = [],
+): Extract<GateResult, { kind: 'failed' }> {
   return { kind: 'failed', failure, about, leader: leader?.address ?? null };
 }
 

@@ -139,6 +139,11 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
     level: 'warning',
     message: ({ kept: { host, folder, reason } }) => `the files of ${host} are kept in ${folder}: ${reason}`,
   },
+  'mesos-restart': {
+    level: 'warning',
+    message: ({ host }) =>
+      `restarting the Mesos master on ${host}: it is elected, but has not read its registry, although a quorum can vote`,
+  },
   'members-given-up': {
     level: 'warning',
     message: ({ by, members }) =>

@@ -253,6 +253,8 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
   event('reseed', { stage, host: address, evidence: z.string() }),
   /** A step has kept the files of a member. Releases before 0.4.0 can't read this line, and say so. */
   event('disk-kept', { schema: z.literal('succession.journal/9'), kept: keptDiskSchema }),
+  /** The run is about to restart the Mesos master on `host`, which is elected but does not work. */
+  event('mesos-restart', { schema: z.literal('succession.journal/9'), host: address }),
   /** The remaining steps of a stage are not the `planned` ones: another member leads, or see `unneededSteps`. */
   event('steps-reordered', {
     leader: address.nullable(),

@@ -187,6 +187,7 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       stage.epochAfter = record.epoch;
       return;
     case 'disk-kept':
+    case 'mesos-restart':
     case 'seeds-given-up':
       return;
     case 'members-given-up':

@@ -31,6 +31,7 @@ export type Decision =
   | { readonly kind: 'quiet-time' }
   /** The data of `host` differ from the leader's. It must start again from an empty disk. */
   | { readonly kind: 'reseed'; readonly host: Address; readonly evidence: string }
+  | { readonly kind: 'restart-dependent'; readonly host: Address }
   | { readonly kind: 'observe-again' }
   | { readonly kind: 'finish-stage'; readonly epoch: number | null }
   /** The run stops, because it must not take the step that the proof has chosen. */
@@ -51,6 +52,8 @@ export function decide(situation: Situation): Decision {
     case 'copy-outdated':
     case 'down-member-changed':
       return { kind: 'observe-again' };
+    case 'dependent-stuck':
+      return { kind: 'restart-dependent', host: round.host };
     case 'data-differ':
       return round.rest.kind === 'proved'
         ? { kind: 'reseed', host: round.host, evidence: round.failure.message }

@@ -24,6 +24,8 @@ export interface Memory {
   provedFaults: number | null;
   /** How many gates have failed only because a member that counts as down has come or gone. */
   downChanges: number;
+  /** For each restart of a stuck leader of the dependent service, the number of its stage. */
+  readonly stuckIn: number[];
   /** The members that have served at a gate before a step. */
   readonly served: Set<Address>;
 }
@@ -37,6 +39,7 @@ export function emptyMemory(): Memory {
     unread: null,
     provedFaults: null,
     downChanges: 0,
+    stuckIn: [],
     served: new Set(),
   };
 }

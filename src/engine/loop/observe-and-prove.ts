@@ -28,6 +28,7 @@ import { isQuietTimeDue } from '../tasks/quiet-time.js';
 import type { Memory } from './memory.js';
 import { recordDeviations, recordProgress } from './record-progress.js';
 import { asReseeded, reseedable } from './reseed.js';
+import { stuckLimitMs } from './stuck-leader.js';
 
 /** What stays the same in all rounds of a stage. */
 export interface StageLoop {
@@ -56,6 +57,8 @@ export type Round =
   | { readonly kind: 'copy-outdated' }
   /** A member that counted as down has begun to serve during the gate, or has failed again. */
   | { readonly kind: 'down-member-changed' }
+  /** See `stuck-leader.ts`. */
+  | { readonly kind: 'dependent-stuck'; readonly host: Address }
   /** Only the data of `host` differ. `rest` is the proof of the stage with `host` starting from an empty disk. */
   | {
       readonly kind: 'data-differ';
@@ -155,6 +158,7 @@ function waitAtGate(
     heldEpoch: endsRun ? null : memory.stableEpoch,
     owedEpoch: memory.owedEpoch,
     elects: (next?.elections ?? 0) > 0,
+    stuckMs: stuckLimitMs(run, stage, memory),
     leaderlessMs: leaderlessBefore(run, stageState, next),
   });
 }
@@ -231,7 +235,8 @@ async function explainFailedGate(
   stageState: StageState,
   gate: FailedGate,
 ): Promise<Round> {
-  const { failure, about, leader } = gate;
+  const { failure, about, leader, stuckLeader } = gate;
+  if (stuckLeader !== undefined) return { kind: 'dependent-stuck', host: stuckLeader };
   if (await haveOnlyOutgoingMembersDied(run, stage, stageState, gate))
     return { kind: 'outgoing-member-died' };
   const down = untouchedDown(run.log.state());

@@ -14,6 +14,7 @@ import { waitQuietTime } from '../tasks/quiet-time.js';
 import { defectBeforeStep, showingUnread } from './check-again.js';
 import { decide, type Decision } from './decide.js';
 import { idleSteps, observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
+import { restartStuckLeader } from './stuck-leader.js';
 import { takeStep } from './take-step.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
 
@@ -63,6 +64,10 @@ async function act(run: Run, loop: StageLoop, decision: Decision): Promise<WaitE
       return waitQuietTime(run, stage);
     case 'reseed':
       return recordReseed(run, loop, decision);
+    case 'restart-dependent': {
+      const failure = await restartStuckLeader(run, stage, loop.memory, decision.host);
+      return failure === null ? goOn : stopped(failure);
+    }
     case 'observe-again':
       return goOn;
     case 'finish-stage':

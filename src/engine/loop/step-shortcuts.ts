@@ -1,12 +1,13 @@
 // Which of the plan's shortcuts the next step needs. Pure.
 
-import { type Address, idOf } from '../../model/ensemble.js';
+import { type Address, idOf, quorumOf } from '../../model/ensemble.js';
 import type { ServerState } from '../../model/stage.js';
 import type { Plan, Shortcut, Stage } from '../../planner/plan.js';
 import { predict, predictStep } from '../../planner/predict/predict.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
-import { earlyStartIn } from '../../planner/shortcuts.js';
+import { earlyStartIn, gateOfUpdated } from '../../planner/shortcuts.js';
 import { notRebuiltYet, type StageState } from '../../planner/stage-state.js';
+import { isServiceGateOpen } from '../../planner/timeline/dependents.js';
 import type { StepShortcuts } from '../contract/dependent.js';
 
 /** Undefined if the step needs none. */
@@ -20,8 +21,9 @@ export function stepShortcuts(
   if (allowed.length === 0) return undefined;
   const serving = { before: predict(stageState).serving, after: step.serving };
   const early = earlyStartIn(plan, stage.from, stage.ensemble);
+  const gate = gateOfUpdated(plan, stage.from, stage.ensemble);
   const updatedIn = (servers: readonly ServerState[], hosts: readonly Address[]): readonly Address[] =>
-    servers
+    (isServiceGateOpen(gate, stage.ensemble, hosts) ? servers : [])
       .filter(
         ({ address, holds }) =>
           holds === 'to' && hosts.includes(address) && !stageState.fresh.includes(address),
@@ -41,7 +43,22 @@ export function stepShortcuts(
     ...(stopsLeader && allowed.includes('leader-node') ? (['leader-node'] as const) : []),
     ...(routes.length > 0 ? (['unreachable-route'] as const) : []),
   ];
-  return kinds.length === 0 ? undefined : { kinds, serving, ensemble: stage.ensemble, updated, routes };
+  if (kinds.length === 0) return undefined;
+  const quorum = largestQuorum(stageState, step.host);
+  return {
+    kinds,
+    serving,
+    ensemble: stage.ensemble,
+    updated,
+    waitsForOthers: gate !== 'own',
+    quorum,
+    routes,
+  };
+}
+
+function largestQuorum({ servers, from, to }: StageState, stopped: Address): number {
+  const others = servers.filter(({ address, running }) => running && address !== stopped);
+  return Math.max(1, ...others.map(({ holds }) => quorumOf((holds === 'to' ? to : from).length)));
 }
 
 /** An address that a new machine takes over gets no route. */

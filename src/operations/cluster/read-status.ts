@@ -5,7 +5,7 @@ import type { ServiceStatus } from '../../engine/contract/service-status.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
 import { type Address, addressesIn, addressOf } from '../../model/ensemble.js';
 import { withFittingRemedies } from '../../output/status/fit-remedies.js';
-import { clusterStatus, withChecks } from '../../output/status/status.js';
+import { clusterStatus, withChecks, withServices } from '../../output/status/status.js';
 import type { ClusterStatus } from '../../output/status/status-schema.js';
 import { judgeStatus } from '../../output/status/verdict.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
@@ -55,7 +55,7 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
   const voters = status.members.flatMap(({ id, observer, address }) =>
     id === null || observer === true ? [] : [address],
   );
-  const areFiled = voters.every((address) => hosts.listed.includes(address));
+  const areFiled = voters.toSorted().join() === addressesIn(ensemble).toSorted().join();
   const services = areFiled ? filedServices : await readServices(voters);
   const servers = status.members.flatMap(({ id, address }) =>
     id === null || status.change?.joining.includes(address) === true ? [] : [address],
@@ -64,11 +64,7 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
   const checks = areChecked ? filedChecks : await readChecks(servers);
   refuseIfAborted(stop);
   status = { ...withChecks(status, withFittingRemedies(status, checks)), platform: filed.platform };
-  if (services === null) return withVerdict(status);
-  const shown = services.members.filter(({ address }) =>
-    status.members.some((row) => row.address === address),
-  );
-  return withVerdict({ ...status, services: { ...services, members: shown } });
+  return withVerdict(services === null ? status : withServices(status, services));
 }
 
 function withVerdict(status: ClusterStatus): ClusterStatus {

@@ -2,6 +2,7 @@
 
 import { formatList } from '../../model/wording.js';
 import type { Plan, Shortcut } from '../../planner/plan.js';
+import { earlyStartIn, gateOfUpdated } from '../../planner/shortcuts.js';
 import { list, paragraph, type Section, section } from '../text/document.js';
 
 const earlyStart = {
@@ -14,7 +15,7 @@ const words: Readonly<Record<Shortcut, { readonly short: string; readonly full: 
   'early-start-at-new-size': earlyStart,
   'leader-node': {
     short: 'delete a stopped Mesos leader’s znode',
-    full: 'When a step stops the leading Mesos master and its process has ended, the run deletes its znode /mesos/json.info_N. Another master then leads at once, and not after 10 s.',
+    full: 'When a step stops the leading Mesos master and its process has ended, the run deletes its znode in /mesos/log_replicas, and its znode /mesos/json.info_N as soon as a quorum of replicas can vote. Another master then leads at once, and not after 10 s.',
   },
   'unreachable-route': {
     short: 'set a route for the lost master',
@@ -38,6 +39,16 @@ export function shortcutsSection(plan: Plan): readonly Section[] {
   return section(
     'Shortcuts',
     list(explained),
+    ...(plan.stages.some(
+      ({ from, ensemble }) =>
+        earlyStartIn(plan, from, ensemble) !== null && gateOfUpdated(plan, from, ensemble) !== 'own',
+    )
+      ? [
+          paragraph(
+            'While the number of masters changes, the early start waits until as many ZooKeepers serve as DC/OS demands. It saves only the time until Exhibitor reports them.',
+          ),
+        ]
+      : []),
     paragraph(
       'If a shortcut fails, the run waits longer, and is just as safe. --no-shortcuts plans without them.',
     ),

@@ -53,7 +53,8 @@ export const statusSchema = z.object({
   leader: z.string().nullable(),
   /**
    * How many further servers can fail, at least. Members do not count if they do not answer, were not read, have
-   * other data, or could not survive an election and start again. -1: no quorum, or unknown.
+   * other data, or could not survive an election and start again. On DC/OS, Mesos counts too.
+   * -1: ZooKeeper has no quorum, or that is unknown.
    */
   failureTolerance: z.int().min(-1),
   /** Whether clients can write. */

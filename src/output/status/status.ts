@@ -15,6 +15,7 @@ import { reconfigurableHost, type ClusterSnapshot } from '../../engine/observe/c
 import { type Document, list, section, type Span, span, table } from '../text/document.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { ChangeUnderWay } from './change-under-way.js';
+import { dependentNotes, dependentToleranceWords } from './dependent-wording.js';
 import { commandBlocks } from './failure-text.js';
 import { conflictWords, failureToleranceWords } from './health-wording.js';
 import { heldLists } from '../../engine/observe/server-lists.js';
@@ -110,6 +111,15 @@ export function withChecks(status: ClusterStatus, checks: MemberChecks): Cluster
     failureTolerance: serving < 0 ? serving : Math.max(0, serving - weak.length),
     checks,
   };
+}
+
+/** The status with the services of the platform. A cluster tolerates no more failures than its dependent service. */
+export function withServices(status: ClusterStatus, services: ServiceStatus): ClusterStatus {
+  const failureTolerance = Math.min(
+    status.failureTolerance,
+    services.dependent?.failureTolerance ?? Infinity,
+  );
+  return { ...status, failureTolerance, services };
 }
 
 /**
@@ -283,12 +293,14 @@ function healthNotes(status: ClusterStatus): readonly Span[] {
     ({ address, mode }) => mode !== null && checks !== undefined && unreadMembers(checks).includes(address),
   );
   const verdict = verdictLine(judgeStatus(status));
-  const { tone, text } = failureToleranceWords(
-    writes,
-    failureTolerance,
-    unreachable.map(({ address }) => address),
-    unread.map(({ address }) => address),
-  );
+  const { tone, text } =
+    dependentToleranceWords(status) ??
+    failureToleranceWords(
+      writes,
+      failureTolerance,
+      unreachable.map(({ address }) => address),
+      unread.map(({ address }) => address),
+    );
   return [
     ...(checks === undefined ? [] : [span(verdict.tone, verdict.text)]),
     writes === 'unknown' && seesNoQuorum(status) ? span('bad', unseenQuorumWords(status)) : span(tone, text),
@@ -339,6 +351,7 @@ function halfGrownNotes({ members, run, change, platform = 'zookeeper' }: Cluste
 
 function serviceNotes(status: ClusterStatus): readonly Span[] {
   return [
+    ...dependentNotes(status),
     ...(status.services?.registrations ?? []).map(registrationLine),
     ...(status.services?.refusals ?? []).map(({ service, reason }) =>
       span('warn', `${service} does not answer: ${reason}`),

@@ -4,6 +4,7 @@ import type { CheckCode } from '../../engine/contract/check-codes.js';
 import { weakensMember, type MemberFinding } from '../../engine/contract/member-checks.js';
 import { formatList } from '../../model/wording.js';
 import { unreadMembers } from './check-findings.js';
+import { dependentReasons } from './dependent-wording.js';
 import type { HealthWords } from './health-wording.js';
 import type { StatusVerdict, ClusterStatus, MemberStatus } from './status-schema.js';
 
@@ -15,7 +16,7 @@ export interface JudgedStatus {
 
 /** What is known to be wrong counts before what is not known. An ensemble with an unread member is never healthy. */
 export function judgeStatus(status: ClusterStatus): JudgedStatus {
-  const failures = failuresOf(status);
+  const failures = [...failuresOf(status), ...dependentReasons(status, 'outage')];
   if (failures.length > 0) return { verdict: 'failing', reasons: failures };
   const doubts = doubtsOf(status);
   if (status.writes === 'unknown')
@@ -33,7 +34,7 @@ export function judgeStatus(status: ClusterStatus): JudgedStatus {
   };
 }
 
-/** Whether clients can write, and the members agree, also in their data. That decides the exit status. */
+/** Whether clients of ZooKeeper can write, and the members agree, also in their data. That decides the exit status. */
 export function isWorking(status: ClusterStatus): boolean {
   return status.writes === 'yes' && failuresOf(status).length === 0;
 }
@@ -79,6 +80,7 @@ function risksOf(status: ClusterStatus): readonly string[] {
         effect === 'cause' && absentMembers(status).every(({ address }) => address !== host),
     ),
     ...silent,
+    ...dependentReasons(status, 'risk'),
     ...(lostLock === undefined ? [] : [`the lock of run ${lostLock} is gone`]),
   ];
 }
@@ -93,6 +95,7 @@ function doubtsOf(status: ClusterStatus): readonly string[] {
     ...status.members.flatMap(({ address, mode, noAnswer }) =>
       mode !== null && (noAnswer !== null || unread.includes(address)) ? [`${address} was not read`] : [],
     ),
+    ...dependentReasons(status, 'unchecked'),
   ];
 }
 

@@ -3,7 +3,7 @@
 
 import { type Address, type Ensemble, idOf, quorumOf } from '../../model/ensemble.js';
 import type { ServiceGate, Stage, Step } from '../plan.js';
-import { earlyStartIn, type GateBasis, usualGate } from '../shortcuts.js';
+import { earlyStartIn, type GateBasis, usualGate, gateOfUpdated } from '../shortcuts.js';
 
 /** What a step does to the dependent service. */
 export interface DependentStep {
@@ -14,6 +14,8 @@ export interface DependentStep {
   readonly hasQuorumAfter: boolean;
   /** The hosts on which it runs after the step. */
   readonly running: readonly Address[];
+  /** The hosts on which a shortcut starts it after the step. */
+  readonly early: readonly Address[];
   /** Whether the step lets it start on a host, and how. */
   readonly starts: 'nowhere' | 'early' | 'by-gate';
 }
@@ -38,20 +40,23 @@ export function dependentSteps(stages: readonly Stage[], basis: GateBasis): read
       const waiting = [...lists].filter(([address]) => step.serving.includes(address) && !up.has(address));
       const started = waiting.filter(
         ([address, list]) =>
-          startsEarly(basis, stage, address) || canStart(usualGate(basis), list, step.serving),
+          startsEarly(basis, stage, address) || isServiceGateOpen(usualGate(basis), list, step.serving),
       );
       for (const [address] of started) up.add(address);
-      const isEarly = started.some(([address]) => startsEarly(basis, stage, address));
-      const starts = started.length === 0 ? 'nowhere' : isEarly ? 'early' : 'by-gate';
+      const hasShortcut = earlyStartIn(basis, stage.from, stage.ensemble) !== null;
+      const early = started
+        .map(([address]) => address)
+        .filter((host) => hasShortcut && !stage.fresh.includes(host));
+      const starts = started.length === 0 ? 'nowhere' : early.length > 0 ? 'early' : 'by-gate';
       const hasQuorumAfter = up.size >= quorumNow(lists, up, stage);
-      return { stage, step, hasQuorumDuring, hasQuorumAfter, running: [...up], starts };
+      return { stage, step, hasQuorumDuring, hasQuorumAfter, running: [...up], early, starts };
     }),
   );
 }
 
-/** The first start on a new member always waits for the gate of the platform. */
+/** Whether it starts on `host` without a wait for other members. The first start on a new member always waits for the gate of the platform. */
 export function startsEarly(basis: GateBasis, { from, ensemble, fresh }: Stage, host: Address): boolean {
-  return earlyStartIn(basis, from, ensemble) !== null && !fresh.includes(host);
+  return gateOfUpdated(basis, from, ensemble) !== usualGate(basis) && !fresh.includes(host);
 }
 
 /**
@@ -84,7 +89,8 @@ function applyStep(step: Step, stage: Stage, lists: Map<Address, Ensemble>, up: 
   }
 }
 
-function canStart(gate: ServiceGate, list: Ensemble, serving: readonly Address[]): boolean {
+/** Whether the dependent service can start on a serving member that has this server list. */
+export function isServiceGateOpen(gate: ServiceGate, list: Ensemble, serving: readonly Address[]): boolean {
   const there = list.filter((member) => serving.includes(member.address)).length;
   switch (gate) {
     case 'all':

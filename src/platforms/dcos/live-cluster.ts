@@ -2,6 +2,7 @@ import { type ClientReach, plainAccess } from '../../clients/zookeeper/access.js
 import { observeService } from '../../clients/zookeeper/observe-service.js';
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
 import type { Platform } from '../../engine/contract/platform.js';
+import { restartMesosMaster, withEmptyReplicaLast } from './actions/mesos-start.js';
 import { examineMasters, masterDisk } from './examine/examine-masters.js';
 import { readMasterServices } from './observe/services/read-services.js';
 import { judgeMasters, openGates } from './observe/services/conditions.js';
@@ -139,13 +140,16 @@ function dcosPlatform(hosts: DcosHosts): Platform {
     perform: (action, context) =>
       guardDisk(siteFor(context.signal), action, context.disks, (freed) =>
         withShortcuts({ ...hosts, reach, mesos }, action, context, () =>
-          performOnMaster(hosts, action, context, freed),
+          withEmptyReplicaLast({ transport, signal: context.signal }, action, () =>
+            performOnMaster(hosts, action, context, freed),
+          ),
         ),
       ),
     seeds: null,
     dependent: {
       observe: (address, members, signal) =>
         mesos.state(address, [...new Set([address, ...members])], signal),
+      restart: (address, signal) => restartMesosMaster({ transport, signal }, address),
       runsEverywhere: (moment) => openGates(version, moment).length === moment.expectation.running.length,
     },
     furtherConditions: async (moment, signal) =>

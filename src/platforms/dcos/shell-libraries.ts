@@ -10,6 +10,7 @@ const exhibitorRequest = shellFile(new URL('./shell/lib/exhibitor-request.sh', i
   'certificates',
 ]);
 const earlyStart = shellFile(new URL('./shell/lib/early-start.sh', import.meta.url));
+const gateMark = shellFile(new URL('./shell/lib/gate-mark.sh', import.meta.url));
 const startUnits = shellFile(new URL('./shell/lib/start-units.sh', import.meta.url));
 const stopUnits = shellFile(new URL('./shell/lib/stop-units.sh', import.meta.url));
 const ipDetect = shellFile(new URL('./shell/lib/ip-detect.sh', import.meta.url));
@@ -29,6 +30,8 @@ export const exhibitorRequestLibrary: ShellPart = exhibitorRequest({ certificate
 /** `start_all`, `await_zookeeper` and more. Needs {@link masterLibrary} before it. */
 export const startLibrary: ShellPart = [exhibitorRequestLibrary, earlyStart({}), startUnits({})];
 
+/** `has_valid_mark`. */
+export const gateMarkLibrary: ShellPart = gateMark({});
 /** `stop_all` and more. Needs {@link masterLibrary} before it. */
 export const stopLibrary: ShellPart = stopUnits({});
 

@@ -235,6 +235,7 @@ export class SimulatedAgents {
     if (pathname !== '/slaves')
       return answer({
         'master/elected': Number(isLeader),
+        ...(isLeader && { 'registrar/registry_size_bytes': 1 }),
         'master/slave_unreachable_scheduled': this.removals,
       });
     const listed = this.all.filter((one) => one.listed !== 'history' && one.listed !== 'no');

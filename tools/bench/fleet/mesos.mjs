@@ -39,7 +39,11 @@ await listen(5051, (path, address) => {
 await listen(5050, (path, address) =>
   path === '/slaves'
     ? readFileSync(`${folder}/slaves.json`, 'utf8')
-    : JSON.stringify({ 'master/elected': Number(address.endsWith('.2')) }),
+    : JSON.stringify(
+        address.endsWith('.2')
+          ? { 'master/elected': 1, 'registrar/registry_size_bytes': 1 }
+          : { 'master/elected': 0 },
+      ),
 );
 await listen(80, (path, address) => readFileSync(`${folder}/hosts/${address}/genconf/serve${path}`, 'utf8'));
 process.stdout.write('ready\n');

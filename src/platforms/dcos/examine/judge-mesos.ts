@@ -2,6 +2,12 @@ import { checked, type CheckResult } from '../../../engine/contract/host-check.j
 import { hostFault } from '../../../engine/contract/host-problem.js';
 import { type Address, quorumOf } from '../../../model/ensemble.js';
 import type { MesosReplicas } from '../../../clients/mesos.js';
+import {
+  electionRemedy,
+  mesosHealth,
+  mesosLogRemedy,
+  mesosFaultWords,
+} from '../observe/services/mesos-health.js';
 import type { MasterAnswers } from './judge-ensemble.js';
 
 type MesosAnswer = Pick<MasterAnswers, 'address' | 'mesos'>;
@@ -11,10 +17,9 @@ interface MesosFinding {
   readonly host: string;
   readonly seen: string;
   readonly isExplained: boolean;
+  readonly remedy?: string;
 }
 
-const remedy =
-  'read `journalctl -u dcos-mesos-master` on the host, and wait until its replicated logs have recovered';
 const allMasters = 'the masters';
 
 /**
@@ -39,14 +44,30 @@ export function judgeMesos(
   // Without a quorum no log recovers, and every elected master gives up.
   const lacksQuorum = isBlocked && answers.length - waiting.length < quorumOf(members);
   const hidden = strict && replicas?.kind === 'forbidden' ? replicas : null;
-  const findings = [
-    ...answers.flatMap((answer) => logFindings(answer, waiting.includes(answer), lacksQuorum)),
-    ...electionFindings(answers, lacksQuorum),
+  const { election, faults } = mesosHealth(new Map(answers.map(({ address, mesos }) => [address, mesos])));
+  const findings: readonly MesosFinding[] = [
+    ...faults.map((fault) => ({
+      host: fault.host,
+      seen: mesosFaultWords(fault),
+      isExplained: fault.kind === 'log' ? lacksQuorum : waiting.some(({ address }) => address === fault.host),
+    })),
+    ...(election.kind === 'leads'
+      ? []
+      : [
+          {
+            host: allMasters,
+            seen: election.seen,
+            isExplained: lacksQuorum && election.kind !== 'several',
+            remedy: electionRemedy(election),
+          },
+        ]),
     ...replicaFindings(answers, hidden === null ? replicas : null, isBlocked),
   ];
   const dead = blockers.join(', ');
   return checked(
-    findings.filter((finding) => !finding.isExplained).map(({ host, seen }) => hostFault(host, seen, remedy)),
+    findings
+      .filter((finding) => !finding.isExplained)
+      .map(({ host, seen, remedy = mesosLogRemedy('the host') }) => hostFault(host, seen, remedy)),
     [
       ...(isBlocked
         ? [
@@ -56,37 +77,13 @@ export function judgeMesos(
               .map(({ host, seen }) => `${host}: ${seen}; this is expected until the run replaces ${dead}`),
           ]
         : [
-            `Mesos' replicated logs have recovered on ${answers.map(({ address }) => address).join(', ')}, and one of them is elected`,
+            `Mesos' replicated logs have recovered on ${answers.map(({ address }) => address).join(', ')}, and one of them leads`,
           ]),
       ...(hidden === null
         ? []
         : [`not checked: the replicas of Mesos' log can't be counted: ${hidden.reason}`]),
     ],
   );
-}
-
-function logFindings(
-  { address: host, mesos }: MesosAnswer,
-  isWaiting: boolean,
-  lacksQuorum: boolean,
-): readonly MesosFinding[] {
-  if (mesos.kind !== 'answered')
-    return [{ host, seen: `Mesos does not answer: ${mesos.reason}`, isExplained: isWaiting }];
-  const { registrar, overlay } = mesos.value;
-  return [
-    ...(registrar.recovered ? [] : ["Mesos' registrar log has not recovered"]),
-    ...(overlay === null || overlay.recovered ? [] : ["Mesos' overlay log has not recovered"]),
-  ].map((seen) => ({ host, seen, isExplained: lacksQuorum }));
-}
-
-function electionFindings(answers: readonly MesosAnswer[], lacksQuorum: boolean): readonly MesosFinding[] {
-  const elected = answers.filter(({ mesos }) => mesos.kind === 'answered' && mesos.value.elected);
-  if (elected.length === 1) return [];
-  const seen =
-    elected.length === 0
-      ? 'no Mesos master is elected'
-      : `several Mesos masters are elected: ${elected.map((answer) => answer.address).join(', ')}`;
-  return [{ host: allMasters, seen, isExplained: lacksQuorum && elected.length === 0 }];
 }
 
 function replicaFindings(

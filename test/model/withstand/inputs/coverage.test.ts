@@ -17,6 +17,8 @@ const callers = new Set([
   // It uses only the exit status of its own script.
   'platforms/zookeeper/discover/earlier-facts',
   // They use the exit status of their own scripts, and pass on or compare one value.
+  'platforms/dcos/actions/mesos-start',
+  'platforms/dcos/observe/services/read-services',
   'platforms/dcos/actions/shortcuts/early-start',
   'platforms/dcos/actions/shortcuts/leader-node',
   'platforms/dcos/actions/shortcuts/unreachable-route',

@@ -4,7 +4,7 @@ import { type Address, describeEnsemble, type Ensemble } from '../../../../model
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { runHostScript } from '../../../../servers/host/run-script.js';
 import { attributesLibrary } from '../../../../servers/host/shell-report.js';
-import { masterLibrary } from '../../shell-libraries.js';
+import { masterLibrary, gateMarkLibrary } from '../../shell-libraries.js';
 import { becomesTrue, type Evidence, servesSoon, type ShortcutPorts } from './shortcut-ports.js';
 
 const openGate = shellFile(new URL('../../shell/shortcuts/open-gate.sh', import.meta.url), ['list']);
@@ -12,30 +12,60 @@ const openGate = shellFile(new URL('../../shell/shortcuts/open-gate.sh', import.
 /** From the start of the process until Mesos listens. */
 const listenLimitMs = 10_000;
 
-/** Starts the services on those of `masters` where Mesos does not run. `ensemble`: their server list. */
+export interface EarlyStart {
+  readonly evidence: Evidence;
+  /** The masters whose gate can have opened just now, and whose Mesos does not answer yet. */
+  readonly starting: readonly Address[];
+}
+
+/**
+ * Starts the services on those of `masters` where Mesos does not run. `ensemble`: their server list. `awaited`: masters that
+ * must serve first.
+ */
 export async function startEarly(
   ports: ShortcutPorts,
   masters: readonly Address[],
   ensemble: Ensemble,
-): Promise<Evidence> {
+  awaited: readonly Address[],
+): Promise<EarlyStart> {
   const script = shellScript(
     masterLibrary,
+    gateMarkLibrary,
     attributesLibrary,
     openGate({ list: describeEnsemble(ensemble) }),
   );
-  return (await Promise.all(masters.map((address) => startOn(ports, address, script)))).flat();
+  const starts = await Promise.all(masters.map((address) => startOn(ports, address, awaited, script)));
+  return {
+    evidence: starts.flatMap(({ evidence }) => evidence),
+    starting: starts.flatMap(({ starting }) => starting),
+  };
 }
 
-async function startOn(ports: ShortcutPorts, address: Address, script: string): Promise<Evidence> {
+async function startOn(
+  ports: ShortcutPorts,
+  address: Address,
+  awaited: readonly Address[],
+  script: string,
+): Promise<EarlyStart> {
   const { mesos, signal } = ports;
   const answers = async (): Promise<boolean> =>
     ['leads', 'runs'].includes(await mesos.state(address, [address], signal));
-  if (await answers()) return [];
+  if (await answers()) return { evidence: [], starting: [] };
   const waits = `the services of ${address} wait for the other masters, as usual`;
-  if (!(await servesSoon(ports, address))) return [`${waits}: its ZooKeeper does not serve yet`];
+  for (const master of new Set([address, ...awaited]))
+    if (!(await servesSoon(ports, master)))
+      return { evidence: [`${waits}: the ZooKeeper of ${master} does not serve yet`], starting: [] };
   const answer = await runHostScript(ports, address, script, { timeoutMs: 45_000 });
-  if (answer.kind === 'unknown') return [`${waits}: ${answer.reason}`];
-  // The gate after the step waits for the logs of a Mesos master only if that master answers.
-  await becomesTrue(answers, listenLimitMs, signal);
-  return answer.lines.flatMap(([key, text]) => (key === 'did' ? [`${address}: ${text}`] : []));
+  if (answer.kind === 'unknown')
+    return answer.ran
+      ? { evidence: [`${waits}: ${answer.reason}`], starting: [] }
+      : {
+          evidence: [`it is not known whether the services of ${address} start: ${answer.reason}`],
+          starting: [address],
+        };
+  const isStarting = answer.values.has('opened') && !(await becomesTrue(answers, listenLimitMs, signal));
+  return {
+    evidence: answer.lines.flatMap(([key, text]) => (key === 'did' ? [`${address}: ${text}`] : [])),
+    starting: isStarting ? [address] : [],
+  };
 }

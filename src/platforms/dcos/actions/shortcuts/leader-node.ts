@@ -1,16 +1,22 @@
 // The shortcut `leader-node`. A stopped Mesos master does not close its session, so its znode stays for 10 s, and no other
-// master leads before that. The run deletes the node as soon as the host shows that the process has ended.
+// master leads before that. The run deletes the node after the host has shown that the process has ended.
+//
+// The next leader asks its replicas only once (`mesosRole`). So the znode of the stopped replica goes first, and the leader's
+// znode only when a quorum can vote. If the session ends before that, the next leader waits for a replica to return.
 
 import { leaderNode } from '../../../../clients/mesos-election.js';
+import { replicaNodes } from '../../../../clients/mesos.js';
 import { deleteNode } from '../../../../clients/zookeeper/client.js';
 import { type Connection, withConnection } from '../../../../clients/zookeeper/connection.js';
 import { hasCode } from '../../../../clients/zookeeper/error.js';
 import type { StepShortcuts } from '../../../../engine/contract/dependent.js';
 import type { Address } from '../../../../model/ensemble.js';
+import { pause } from '../../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { withLimit } from '../../../../time/limit.js';
 import { portLibrary } from '../../../../servers/host/blocked-ports.js';
 import { runHostScript } from '../../../../servers/host/run-script.js';
+import { mesosHealth } from '../../observe/services/mesos-health.js';
 import { masterLibrary } from '../../shell-libraries.js';
 import { becomesTrue, electionLimitMs, type Evidence, type ShortcutPorts } from './shortcut-ports.js';
 
@@ -22,26 +28,74 @@ const requestLimitMs = 3000;
 const waits = "the next Mesos master leads when the stopped one's session ends, as usual";
 
 /**
- * Call this before the action that stops Mesos on `host`, and call its result when the action is over. The node is read
- * first: each session gets a new name, so that node can't belong to a master that starts later.
+ * Call this before the action that stops Mesos on `host`, and call its result when the action is over. The nodes are read
+ * first: each session gets new names, so these nodes can't belong to a master that starts later.
  */
 export async function watchLeaderNode(
   ports: ShortcutPorts,
   host: Address,
-  { before, after }: StepShortcuts['serving'],
+  { serving: { before, after }, quorum }: Pick<StepShortcuts, 'serving' | 'quorum'>,
 ): Promise<() => Promise<Evidence>> {
-  const node = await through(ports, before[0] ?? host, leaderNode).catch((error: unknown) => reasonOf(error));
-  if (typeof node === 'string') return () => Promise.resolve([`${waits}: ${node}`]);
-  if (node?.address !== host) return () => Promise.resolve([]);
+  const nodes = await through(ports, before[0] ?? host, (connection) =>
+    Promise.all([leaderNode(connection), replicaNodes(connection)]),
+  ).catch((error: unknown) => reasonOf(error));
+  if (typeof nodes === 'string') return () => Promise.resolve([`${waits}: ${nodes}`]);
+  const [leader, replicas] = nodes;
+  if (leader?.address !== host) return () => Promise.resolve([]);
+  const canVote = async (masters: readonly Address[]): Promise<boolean> =>
+    (await votersAmong(ports, masters)).length >= quorum;
   let isOver = false;
   const deleting = (async (): Promise<Evidence> => {
-    const obstacle = await awaitProcessEnd(ports, host, () => isOver);
-    return obstacle === null ? deleteThrough(ports, after, node.path) : [`${waits}: ${obstacle}`];
+    const [obstacle, keepsQuorum] = await Promise.all([
+      awaitProcessEnd(ports, host, () => isOver),
+      canVote(before.filter((master) => master !== host)),
+    ]);
+    if (obstacle !== null) return [`${waits}: ${obstacle}`];
+    const evidence: string[] = [];
+    for (const { path } of replicas.filter(({ address }) => address === host))
+      evidence.push(await deleteThrough(ports, after, path));
+    const hasQuorum =
+      keepsQuorum ||
+      (await becomesTrueInStep(
+        () => canVote(after),
+        () => isOver,
+        ports.signal,
+      ));
+    return [
+      ...evidence,
+      hasQuorum
+        ? await deleteThrough(ports, after, leader.path)
+        : `${waits}: fewer than ${quorum} replicas can vote`,
+    ];
   })();
   return () => {
     isOver = true;
     return deleting;
   };
+}
+
+async function votersAmong(
+  { mesos, signal }: ShortcutPorts,
+  masters: readonly Address[],
+): Promise<readonly Address[]> {
+  const answers = masters.map(
+    async (master) => [master, await mesos.read(master, masters, requestLimitMs, signal)] as const,
+  );
+  return mesosHealth(new Map(await Promise.all(answers))).voters;
+}
+
+/** The last question begins after the end of the step. */
+async function becomesTrueInStep(
+  holds: () => Promise<boolean>,
+  isOver: () => boolean,
+  signal: AbortSignal,
+): Promise<boolean> {
+  for (;;) {
+    const isLast = isOver() || signal.aborted;
+    if (await holds()) return true;
+    if (isLast) return false;
+    await pause(500, signal);
+  }
 }
 
 /** Null as soon as the process has ended. Otherwise the reason why that is not known. */
@@ -64,8 +118,9 @@ async function deleteThrough(
   ports: ShortcutPorts,
   members: readonly Address[],
   path: string,
-): Promise<Evidence> {
-  let result = `${waits}: no member is known that serves`;
+): Promise<string> {
+  const stays = `the znode ${path} stays until its session ends, as usual`;
+  let result = `${stays}: no member is known that serves`;
   const isSettled = async (): Promise<boolean> => {
     for (const member of members) {
       try {
@@ -76,14 +131,14 @@ async function deleteThrough(
         const isGone = hasCode(error, 'NONODE');
         result = isGone
           ? `the znode ${path} of the stopped Mesos master is gone`
-          : `${waits}: ${reasonOf(error)}`;
+          : `${stays}: ${reasonOf(error)}`;
         if (isGone || hasCode(error, 'NOAUTH')) return true;
       }
     }
     return false;
   };
   await becomesTrue(isSettled, electionLimitMs, ports.signal);
-  return [result];
+  return result;
 }
 
 function through<Value>(

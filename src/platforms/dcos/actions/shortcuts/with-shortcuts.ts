@@ -1,12 +1,13 @@
-// Takes the shortcuts of a step around its action. They add evidence, and never change the outcome.
+// Takes the shortcuts of a step around its action. They add evidence, and never change the outcome of an action that has run.
 
 import type { Action } from '../../../../engine/contract/action.js';
 import type { ActionContext, Outcome } from '../../../../engine/contract/platform.js';
-import type { Address } from '../../../../model/ensemble.js';
+import { formatList } from '../../../../model/wording.js';
 import type { DcosHosts } from '../../cluster-file.js';
+import { mesosLogRemedy } from '../../observe/services/mesos-health.js';
 import { clusterVersion } from '../../versions.js';
 import { allowedShortcuts } from './allowed.js';
-import { startEarly } from './early-start.js';
+import { startEarly, type EarlyStart } from './early-start.js';
 import { watchLeaderNode } from './leader-node.js';
 import { type Evidence, servesSoon, type ShortcutPorts } from './shortcut-ports.js';
 import { removeRoutes, setRoutes } from './unreachable-route.js';
@@ -19,14 +20,14 @@ export async function withShortcuts(
 ): Promise<Outcome> {
   if (shortcuts === undefined) return act();
   const ports = { ...hosts, signal };
-  const { serving, updated, ensemble, routes } = shortcuts;
+  const { serving, updated, ensemble, routes, waitsForOthers } = shortcuts;
   // A plan can be made without the cluster file.
   const kinds = shortcuts.kinds.filter((kind) => allowedShortcuts(hosts.cluster.dcos).includes(kind));
   const isEarly =
     (kinds.includes('early-start') || kinds.includes('early-start-at-new-size')) &&
     clusterVersion(hosts.cluster).bootstrapGate !== 'own';
-  const early = async (masters: readonly Address[]): Promise<Evidence> =>
-    isEarly ? startEarly(ports, masters, ensemble) : [];
+  const early = (moment: 'before' | 'after'): Promise<EarlyStart> =>
+    startEarly(ports, isEarly ? updated[moment] : [], ensemble, waitsForOthers ? serving[moment] : []);
   const endRoutes = async (): Promise<Evidence> => {
     // A step `stop` is over before the election that it causes.
     await Promise.all(routes.map(({ member }) => servesSoon(ports, member)));
@@ -34,13 +35,25 @@ export async function withShortcuts(
   };
 
   // The services of an earlier step still wait if its process was killed.
-  const before = [...(await early(updated.before)), ...(await setRoutes(ports, routes))];
-  const endLeaderNode = kinds.includes('leader-node') ? await watchLeaderNode(ports, address, serving) : null;
+  const { evidence, starting } = await early('before');
+  if (starting.length > 0) {
+    // The order counts on these Mesos masters. The next gate waits for them, and then the step comes again.
+    const reason = `the step has not begun, because Mesos does not run yet on ${formatList(starting)}`;
+    return { kind: 'unknown', reason, evidence, remedy: mesosLogRemedy(formatList(starting)) };
+  }
+  const before = [...evidence, ...(await setRoutes(ports, routes))];
+  const endLeaderNode = kinds.includes('leader-node')
+    ? await watchLeaderNode(ports, address, shortcuts)
+    : null;
   const outcome = await act();
-  const after = await Promise.all([
-    endLeaderNode?.() ?? [],
+  const [started, removed] = await Promise.all([
+    outcome.kind === 'done' ? early('after') : null,
     endRoutes(),
-    early(outcome.kind === 'done' ? updated.after : []),
   ]);
-  return { ...outcome, evidence: [...before, ...outcome.evidence, ...after.flat()] };
+  // The next leader can need the votes of the masters that have just started.
+  const deleted = (await endLeaderNode?.()) ?? [];
+  return {
+    ...outcome,
+    evidence: [...before, ...outcome.evidence, ...deleted, ...removed, ...(started?.evidence ?? [])],
+  };
 }

@@ -44,6 +44,7 @@ function seen(
     readonly host?: string;
     readonly elected?: readonly string[];
     readonly replicas?: number;
+    readonly released?: readonly string[];
     readonly empty?: readonly string[];
   } = {},
 ): {
@@ -100,6 +101,7 @@ function seen(
             },
       ]),
     ),
+    released: more.released ?? [],
     replicas: { kind: 'read', count: more.replicas ?? running.length, addresses: [] },
   };
   const facts = version(dcos);

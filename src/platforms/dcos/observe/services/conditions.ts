@@ -8,11 +8,19 @@ import {
 } from '../../../../model/ensemble.js';
 import type { ExhibitorConfiguration } from '../../../../clients/exhibitor.js';
 import type { HttpAnswer } from '../../../../clients/http.js';
-import type { MesosMasterReading, MesosReplicas } from '../../../../clients/mesos.js';
+import type { MesosReplicas } from '../../../../clients/mesos.js';
 import type { Condition } from '../../../../engine/contract/expectation.js';
 import type { GateMoment } from '../../../../engine/contract/platform.js';
+import { formatList } from '../../../../model/wording.js';
 import type { DcosVersion } from '../../versions.js';
 import { compact } from '../../../../model/compact.js';
+import {
+  type MesosHealth,
+  type MesosAnswers,
+  mesosHealth,
+  electionRemedy,
+  mesosLogRemedy,
+} from './mesos-health.js';
 import { mesosState } from './mesos-leader.js';
 
 /** Answers of the running members. */
@@ -22,7 +30,9 @@ export interface MasterReadings {
     Address,
     HttpAnswer<Pick<ExhibitorConfiguration, 'ensemble' | 'serverId'>>
   >;
-  readonly masters: ReadonlyMap<Address, HttpAnswer<MesosMasterReading>>;
+  readonly masters: MesosAnswers;
+  /** Masters whose Mesos does not answer, although `bootstrap` is not known to hold it back (`gate-mark.sh`). */
+  readonly released: readonly Address[];
   /** Null: the masters count their replicas themselves. */
   readonly replicas: MesosReplicas | null;
 }
@@ -39,13 +49,15 @@ export function judgeMasters(
   const canRun = running.filter(
     (address) =>
       open.includes(address) ||
+      readings.released.includes(address) ||
       (moment.expectation.serving.includes(address) && answerOf(readings.masters, address) !== undefined),
   );
   const canRecover = withQuorumOfLogs(moment, readings, canRun);
+  const health = mesosHealth(readings.masters);
   return [
     exhibitorLists(moment, readings),
-    ...(running.length === 0 ? [] : [logsRecovered(running, readings, canRecover)]),
-    ...(canRecover.length === 0 ? [] : [oneElected(running, readings)]),
+    ...(running.length === 0 ? [] : [logsRecovered(readings, health, canRecover)]),
+    ...(canRecover.length === 0 ? [] : [oneLeads(moment, health, canRecover)]),
     ...(open.length < running.length ? [] : [replicaCount(running, readings)]),
   ];
 }
@@ -56,7 +68,7 @@ const labels = {
   'mesos-leader': 'Mesos leader',
   'mesos-replicas': 'Mesos replicas',
 } as const;
-type MasterConditionCode = keyof typeof labels;
+export type MasterConditionCode = keyof typeof labels;
 
 function condition(code: MasterConditionCode, state: 'pass' | 'wait', seen: string): Condition {
   return { code, label: labels[code], state, seen, failureCode: null, about: [] };
@@ -147,39 +159,41 @@ function difference(
 
 /** Waits only for the members in `canRecover`. The logs of the others need a later step first. */
 function logsRecovered(
-  running: readonly Address[],
   { masters }: MasterReadings,
+  { faults }: MesosHealth,
   canRecover: readonly Address[],
 ): Condition {
-  // Without an overlay network no master has its log.
-  const hasOverlay = running.some((address) => (answerOf(masters, address)?.overlay ?? null) !== null);
-  const faultOf = (address: Address): string | null => {
-    const answer = answerOf(masters, address);
-    if (answer === undefined) return reasonOf(masters.get(address));
-    if (!answer.registrar.recovered) return 'registrar not recovered';
-    return hasOverlay && answer.overlay?.recovered !== true ? 'overlay not recovered' : null;
-  };
-  const behind = running.flatMap((address) => {
-    const fault = faultOf(address);
-    return fault === null ? [] : [{ address, fault }];
-  });
-  const missing = behind.filter(({ address }) => canRecover.includes(address));
-  const later = behind.filter((member) => !missing.includes(member)).map(({ address }) => address);
+  const behind = [...masters.keys()].flatMap((address) => faults.find(({ host }) => host === address) ?? []);
+  const missing = behind.filter(({ host }) => canRecover.includes(host));
+  const later = behind.filter((fault) => !missing.includes(fault)).map(({ host }) => host);
   const seen = compact([
-    `${running.length - behind.length} of ${running.length} recovered`,
-    ...missing.map(({ address, fault }) => `${address}: ${fault}`),
+    `${masters.size - behind.length} of ${masters.size} recovered`,
+    ...missing.map((fault) => `${fault.host}: ${fault.seen}`),
     later.length > 0 && `not possible yet: ${later.join(', ')} (services or logs wait for other masters)`,
   ]).join('; ');
   const states = [...masters.values()].map(mesosState);
   const mesosLeader = states.includes('leads') ? 'elected' : states.includes('unknown') ? 'unknown' : 'none';
-  return { ...condition('mesos-logs', missing.length === 0 ? 'pass' : 'wait', seen), mesosLeader };
+  if (missing.length === 0) return { ...condition('mesos-logs', 'pass', seen), mesosLeader };
+  const remedy = mesosLogRemedy(formatList(missing.map(({ host }) => host)));
+  return { ...condition('mesos-logs', 'wait', seen), mesosLeader, remedy };
 }
 
-function oneElected(running: readonly Address[], { masters }: MasterReadings): Condition {
-  const elected = running.filter((address) => answerOf(masters, address)?.elected);
-  const answering = running.filter((address) => answerOf(masters, address) !== undefined);
-  const seen = elected.join(' and ') || `none; ${answering.length} of ${running.length} Mesos masters answer`;
-  return condition('mesos-leader', elected.length === 1 ? 'pass' : 'wait', seen);
+function oneLeads(
+  { expectation: { lists } }: GateMoment,
+  { election, voters }: MesosHealth,
+  canRecover: readonly Address[],
+): Condition {
+  const code = 'mesos-leader';
+  if (election.kind === 'leads') return condition(code, 'pass', election.master);
+  const waiting = { ...condition(code, 'wait', election.seen), remedy: electionRemedy(election) };
+  if (election.kind !== 'stuck') return waiting;
+  const { master } = election;
+  if (voters.includes(master) && voters.length >= quorumOf(lists.get(master)?.length ?? 0))
+    return { ...waiting, stuckLeader: master };
+  // Example: two masters run, and the elected one has the quorum 3 already.
+  return canRecover.includes(master)
+    ? waiting
+    : condition(code, 'pass', `not possible yet: ${master} is elected, and its quorum needs a later step`);
 }
 
 /**

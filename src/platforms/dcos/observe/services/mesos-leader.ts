@@ -1,7 +1,7 @@
 // Asks the Mesos masters of a run for their metrics: for its gates, and for the watch that goes on between them.
 
 import type { HttpAnswer } from '../../../../clients/http.js';
-import { type MesosMasterReading, queryMesosMaster } from '../../../../clients/mesos.js';
+import { type MesosMasterReading, queryMesosMaster, mesosRole } from '../../../../clients/mesos.js';
 import type { DependentState } from '../../../../engine/contract/dependent.js';
 import type { Address } from '../../../../model/ensemble.js';
 import type { DcosVersion } from '../../versions.js';
@@ -49,5 +49,5 @@ export function mesosMasters(version: DcosVersion, access: MesosAccess): MesosMa
 /** On a host that refuses the connection, no master runs. */
 export function mesosState(answer: Answer): DependentState {
   if (answer.kind !== 'answered') return answer.kind === 'refused' ? 'stopped' : 'unknown';
-  return answer.value.elected && answer.value.hasRegistry ? 'leads' : 'runs';
+  return mesosRole(answer.value) === 'leads' ? 'leads' : 'runs';
 }

@@ -7,10 +7,13 @@ import {
 import type { HttpAnswer, ServiceOptions } from '../../../../clients/http.js';
 import { mesosReplicas } from '../../../../clients/mesos.js';
 import type { GateMoment } from '../../../../engine/contract/platform.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import { shellScript } from '../../../../remote/shell-file.js';
+import { type HostReach, runHostScript } from '../../../../servers/host/run-script.js';
+import { outputLibrary } from '../../../../servers/host/shell-report.js';
 import type { DcosHosts } from '../../cluster-file.js';
+import { gateMarkLibrary } from '../../shell-libraries.js';
 import { clusterVersion } from '../../versions.js';
-import type { MasterReadings } from './conditions.js';
+import { type MasterReadings, openGates } from './conditions.js';
 import { exhibitorClient, exhibitorLogin } from './exhibitor-access.js';
 import type { MesosMasters } from './mesos-leader.js';
 import { connectorOver } from '../../../../servers/connections/cluster-connector.js';
@@ -24,9 +27,11 @@ const timeoutMs = 9000;
 export async function readMasterServices(
   hosts: DcosHosts & HostReach,
   mesos: MesosMasters,
-  { expectation: { running }, services }: GateMoment,
+  moment: GateMoment,
 ): Promise<MasterReadings> {
   const { cluster, signal } = hosts;
+  const { services, expectation } = moment;
+  const { running } = expectation;
   const version = clusterVersion(cluster);
   const options = { timeoutMs, signal };
   const login = await exhibitorLogin(cluster);
@@ -45,7 +50,23 @@ export async function readMasterServices(
       ? null
       : mesosReplicas(serving, clientPort, { ...options, connector: connectorOver(hosts.transport) }),
   ]);
-  return { exhibitors, masters, replicas };
+  const open = openGates(version, moment);
+  // `forbidden`: the login needs services that can wait for a later step.
+  const absent = expectation.serving.filter(
+    (address) =>
+      serving.includes(address) &&
+      !open.includes(address) &&
+      !['answered', 'forbidden'].includes(masters.get(address)?.kind ?? ''),
+  );
+  const held = await byAddress(absent, (address) => isHeldBack(hosts, address));
+  return { exhibitors, masters, replicas, released: absent.filter((address) => held.get(address) !== true) };
+}
+
+/** False also if the host was not read. */
+async function isHeldBack(hosts: HostReach, address: Address): Promise<boolean> {
+  const script = shellScript(outputLibrary, gateMarkLibrary, 'has_valid_mark || say held yes');
+  const answer = await runHostScript(hosts, address, script, { timeoutMs, onlyReads: true });
+  return answer.kind === 'answered' && answer.values.get('held') === 'yes';
 }
 
 /** Without its password, Exhibitor still reports the hosts of its server list, in the order of their ids. */

@@ -2,7 +2,7 @@
 
 import { formatList } from '../../../../model/wording.js';
 import type { Finding, Stage } from '../../../../planner/plan.js';
-import { earlyStartIn, type GateBasis, usualGate } from '../../../../planner/shortcuts.js';
+import { type GateBasis, usualGate, gateOfUpdated } from '../../../../planner/shortcuts.js';
 import { dependentSteps } from '../../../../planner/timeline/dependents.js';
 import type { BootstrapGate } from '../../versions.js';
 
@@ -11,7 +11,7 @@ export function serviceFindings(stages: readonly Stage[], basis: GateBasis): rea
   const without = dependentSteps(stages, basis).filter(({ hasQuorumAfter }) => !hasQuorumAfter);
   if (without.length === 0) return [];
   const gaps = without.map(({ step }) => step);
-  const isEarly = without.every(({ stage }) => earlyStartIn(basis, stage.from, stage.ensemble) !== null);
+  const isEarly = without.every(({ stage }) => gateOfUpdated(basis, stage.from, stage.ensemble) === 'own');
   return [
     {
       rule: 'services-wait',

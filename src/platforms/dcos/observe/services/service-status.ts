@@ -2,7 +2,7 @@ import type { Address } from '../../../../model/ensemble.js';
 import { queryClusterStatus, queryOwnState } from '../../../../clients/exhibitor.js';
 import type { RequestJson, ServiceOptions } from '../../../../clients/http.js';
 import { queryMesosAgent } from '../../../../clients/mesos-agent.js';
-import { queryMesosMaster, type MesosMasterReading } from '../../../../clients/mesos.js';
+import { queryMesosMaster } from '../../../../clients/mesos.js';
 import type { ServiceStatus } from '../../../../engine/contract/service-status.js';
 import type { HostReach } from '../../../../servers/host/run-script.js';
 import { agentsOfLeader, hasAgents, select } from '../../tasks/agents/inventory.js';
@@ -11,6 +11,7 @@ import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import { clusterVersion } from '../../versions.js';
 import { exhibitorClient, exhibitorLogin } from './exhibitor-access.js';
 import { type MesosAccess, mesosAccess } from './mesos-access.js';
+import { mesosCell, mesosStatus } from './mesos-status.js';
 
 /** `succession status` waits no longer for a silent host. */
 const timeoutMs = 4000;
@@ -42,10 +43,7 @@ export async function serviceStatus(
           }),
           queryMesosMaster(address, clusterVersion(cluster), { ...options, signal: signalFor(address) }),
         ]);
-        return {
-          address,
-          states: { exhibitor, mesos: mesos.kind === 'answered' ? mesosState(mesos.value) : null },
-        };
+        return { address, exhibitor, mesos };
       }),
     ),
     registrations(hosts, access, signalFor),
@@ -53,7 +51,11 @@ export async function serviceStatus(
   const unregistered = agents.filter((_, index) => registered[index] !== true);
   const [listed, count] = [agents.length, agents.length - unregistered.length];
   return {
-    members: services,
+    members: services.map(({ address, exhibitor, mesos }) => ({
+      address,
+      states: { exhibitor, mesos: mesos.kind === 'answered' ? mesosCell(mesos.value) : null },
+    })),
+    dependent: mesosStatus(new Map(services.map(({ address, mesos }) => [address, mesos]))),
     registrations: listed === 0 ? [] : [{ hosts: 'agents', listed, registered: count, unregistered }],
     refusals: trouble === null ? [] : [{ service: 'Mesos', reason: trouble.reason }],
   };
@@ -92,12 +94,6 @@ async function registrations(
     return answer.kind === 'answered' && answer.value.registered;
   };
   return { agents, registered: await mapConcurrent(agents, isRegistered, agentsAtOnce) };
-}
-
-/** `recovered`: this master's replicas of Mesos' logs, of the registrar and of the overlay, are complete. */
-function mesosState({ elected, registrar, overlay }: MesosMasterReading): string {
-  const isRecovered = registrar.recovered && overlay?.recovered !== false;
-  return `${elected ? 'elected, ' : ''}${isRecovered ? 'recovered' : 'not recovered'}`;
 }
 
 /**

@@ -1,16 +1,12 @@
 # Lets the services of this master start although other masters do not serve yet. The caller has seen its ZooKeeper
 # serve. Safe to repeat.
 #
-# Before each service, `bootstrap` waits for the ZooKeepers of the server list. When they serve, it writes the time of
-# zk.pid to a file, and it waits no more while that time is right (`try_shortcut` in dcos_internal_utils/exhibitor.py,
-# DC/OS 1.9 to 2.1.0). This script writes the same value earlier. The value lapses when ZooKeeper restarts.
+# It writes the mark of gate-mark.sh earlier than `bootstrap` would, and then prints `opened`.
 
 . ../lib/master.sh
+. ../lib/gate-mark.sh
 . ../../../../servers/host/shell/attributes.sh
 : "${list?}" # The planned server list, as `1:10.0.0.1,2:10.0.0.2`.
-
-mark=/var/lib/dcos/bootstrap/exhibitor_pid_stat
-pid_file=/var/lib/dcos/exhibitor/zk.pid
 
 mesos_state() {
   unit_property SubState dcos-mesos-master.service
@@ -27,8 +23,9 @@ if ! find_zookeeper || [ "$(cat "$pid_file" 2>/dev/null)" != "$zookeeper_pid" ];
   fail "$pid_file does not name its ZooKeeper"
 fi
 
-modified=$(date -r "$pid_file" +%s%N 2>&1)
+modified=$(pid_file_time)
 case $modified in '' | *[!0-9]*) fail "can't read the time of $pid_file" "$modified" ;; esac
+has_valid_mark || say opened yes
 # With an empty or partial file, `bootstrap` would fail for ever. So the file is replaced by a rename.
 if ! output=$(write_like "$mark" "$mark.succession" printf %s "$modified" 2>&1 && sync && mv "$mark.succession" "$mark" 2>&1); then
   rm -f "$mark.succession"
@@ -38,9 +35,12 @@ fi
 # After each refusal, systemd waits 15 s. Only that wait is cut short: a unit that starts or is stopped stays as it is.
 deadline=$(($(seconds_up) + 20))
 while state=$(mesos_state) && [ "$state" != running ]; do
-  [ "$(seconds_up)" -lt "$deadline" ] || fail "$mark is written, but dcos-mesos-master is $state after 20 s"
+  [ "$(seconds_up)" -lt "$deadline" ] || break
   [ "$state" != auto-restart ] || systemctl restart --no-block dcos-mesos-master.service >/dev/null 2>&1
   sleep 0.5
 done
-[ "$state" = running ] || fail systemctl "$state"
-say did "wrote $mark, and Mesos has started without a wait for the other masters"
+if [ "$state" = running ]; then
+  say did "wrote $mark, and Mesos has started without a wait for the other masters"
+else
+  say did "wrote $mark, but dcos-mesos-master has not started yet ($state), so the run waits for it"
+fi

@@ -135,7 +135,12 @@ describe('tasks of a framework that does not checkpoint', () => {
       slaves: [{ id: 'a-S1', pid: 'slave(1)@10.1.0.1:5051', active: true }],
     };
     const ask: RequestJson = async (url, schema) =>
-      parseBody(JSON.stringify(url.endsWith('snapshot') ? { 'master/elected': 1 } : document), schema);
+      parseBody(
+        JSON.stringify(
+          url.endsWith('snapshot') ? { 'master/elected': 1, 'registrar/registry_size_bytes': 1 } : document,
+        ),
+        schema,
+      );
     const from = sortedEnsemble(testCluster.masters);
     const ensemble = sortedEnsemble(['10.0.0.1', '10.0.0.2', third]);
     const preflight = preflightOf(

@@ -82,7 +82,12 @@ const signal = new AbortController().signal;
 /** Mesos lists the agent, which the cluster file does not. */
 const askMesos: RequestJson = async (url, schema) => {
   const slaves = [{ id: 'a', hostname: '10.0.1.1', active: true }];
-  return parseBody(JSON.stringify(url.endsWith('/slaves') ? { slaves } : { 'master/elected': 1 }), schema);
+  return parseBody(
+    JSON.stringify(
+      url.endsWith('/slaves') ? { slaves } : { 'master/elected': 1, 'registrar/registry_size_bytes': 1 },
+    ),
+    schema,
+  );
 };
 const noToken: MesosAccess = { clientThrough: () => askMesos, loginFailure: () => Promise.resolve(null) };
 

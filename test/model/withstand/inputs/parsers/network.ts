@@ -225,7 +225,7 @@ export const networkParsers: readonly Parser[] = [
     files: ['clients/mesos-inventory'],
     seeds: [
       '{"slaves":[{"id":"S0","pid":"slave(1)@10.0.1.1:5051","active":true,"attributes":{"rack":1},"domain":{"fault_domain":{"region":{"name":"r"},"zone":{"name":"z"}}}}],"recovered_slaves":[{"id":"S1","hostname":"h"}]}',
-      '{"master/elected":1,"master/slave_unreachable_scheduled":2}',
+      '{"master/elected":1,"registrar/registry_size_bytes":1,"master/slave_unreachable_scheduled":2}',
     ],
     parse: (text) =>
       Promise.all([queryAgentList('a', answering(text)), findMesosLeader(['a'], answering(text))]),

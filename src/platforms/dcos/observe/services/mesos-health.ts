@@ -1,0 +1,73 @@
+// The one judgement of the Mesos masters, for gates, shortcuts, the preflight and `status`. Pure.
+
+import type { HttpAnswer } from '../../../../clients/http.js';
+import { mesosRole, stuckWords, type MesosMasterReading } from '../../../../clients/mesos.js';
+import { compact } from '../../../../model/compact.js';
+import type { Address } from '../../../../model/ensemble.js';
+
+export type MesosAnswers = ReadonlyMap<Address, HttpAnswer<MesosMasterReading>>;
+
+/** Only with `leads` does Mesos work. `seen` is a clause. */
+type MesosElection = { readonly seen: string } & (
+  { readonly kind: 'leads' | 'stuck'; readonly master: Address } | { readonly kind: 'none' | 'several' }
+);
+
+export interface MesosFault {
+  readonly host: Address;
+  /** `stopped`: the host refuses the connection. `unread`: nothing is known. `log`: a replica does not vote. */
+  readonly kind: 'stopped' | 'unread' | 'log';
+  readonly seen: string;
+}
+
+export interface MesosHealth {
+  readonly election: MesosElection;
+  /** The masters whose replica of the registrar's log votes. */
+  readonly voters: readonly Address[];
+  readonly faults: readonly MesosFault[];
+}
+
+export function mesosHealth(answers: MesosAnswers): MesosHealth {
+  const read = [...answers].flatMap(([host, answer]) =>
+    answer.kind === 'answered' ? [{ ...answer.value, host }] : [],
+  );
+  // Without an overlay network no master has its log.
+  const hasOverlay = read.some(({ overlay }) => overlay !== null);
+  const faults = [...answers].flatMap(([host, answer]): readonly MesosFault[] => {
+    if (answer.kind !== 'answered')
+      return [{ host, kind: answer.kind === 'refused' ? 'stopped' : 'unread', seen: answer.reason }];
+    const { registrar, overlay } = answer.value;
+    return compact([
+      !registrar.recovered && 'registrar',
+      hasOverlay && overlay?.recovered !== true && 'overlay',
+    ]).map((log) => ({ host, kind: 'log', seen: `${log} log has not recovered` }));
+  });
+  const voters = read.filter(({ registrar }) => registrar.recovered).map(({ host }) => host);
+  return { election: electionOf(read), voters, faults };
+}
+
+function electionOf(masters: readonly (MesosMasterReading & { readonly host: Address })[]): MesosElection {
+  const elected = masters.flatMap((reading) => {
+    const kind = mesosRole(reading);
+    return kind === 'standby' ? [] : [{ kind, master: reading.host }];
+  });
+  const [one] = elected;
+  if (one === undefined) return { kind: 'none', seen: 'no Mesos master is elected' };
+  const names = elected.map(({ master }) => master).join(', ');
+  if (elected.length > 1) return { kind: 'several', seen: `several Mesos masters are elected: ${names}` };
+  return { ...one, seen: `the Mesos master on ${names} ${one.kind === 'leads' ? 'leads' : stuckWords}` };
+}
+
+/** A clause that names Mesos. */
+export function mesosFaultWords({ kind, seen }: MesosFault): string {
+  return kind === 'log' ? `Mesos' ${seen}` : `Mesos does not answer: ${seen}`;
+}
+
+export function mesosLogRemedy(where: string): string {
+  return `read \`journalctl -u dcos-mesos-master\` on ${where}, and wait until its replicated logs have recovered`;
+}
+
+export function electionRemedy(election: MesosElection): string {
+  return election.kind === 'stuck'
+    ? `if that lasts although a quorum of replicas has recovered, run \`systemctl restart dcos-mesos-master\` on ${election.master}: a new leader asks them only once`
+    : 'an election takes up to 15 s. If that lasts, read `journalctl -u dcos-mesos-master` on the masters';
+}
