@@ -6,6 +6,7 @@ import { expect } from 'vitest';
 import type { z } from 'zod';
 import { reportSchema } from '../../../src/output/report/report.js';
 import type { ProfileName } from '../../../tools/dcos-lab/profiles/host-profiles.js';
+import { realMesos } from '../../../tools/dcos-lab/real-mesos/real-mesos.js';
 import { hostsLab, type HostsLab } from './hosts-lab.js';
 
 /** Settings of a lab that differ between tests. */
@@ -19,6 +20,8 @@ export interface DcosLabOptions {
   readonly publicAgents?: readonly string[];
   readonly variant?: 'open' | 'enterprise';
   readonly security?: 'disabled' | 'permissive' | 'strict';
+  /** `real` downloads Mesos, so its tests have the tag `long`. It has no tasks and no strict security. */
+  readonly mesos?: 'stand-in' | 'real';
   /** Further durations in ms, by name. The defaults below are short, so that a test ends. */
   readonly timing?: Readonly<Record<string, number>>;
   /** The operator's own certificate authority, and Exhibitors that require certificates. */
@@ -57,11 +60,13 @@ const shrunk = {
 /** Starts the hosts and installs DC/OS on them. */
 export async function dcosLab(options: DcosLabOptions): Promise<DcosLab> {
   const { version, masters, spares = [], variant = 'enterprise', timing = {} } = options;
-  const { security = 'disabled', customCa = false, exhibitorTls = false } = options;
+  const { security = 'disabled', customCa = false, exhibitorTls = false, mesos = 'stand-in' } = options;
+  // `dcos-lab up` would build it too, but nobody would see its notice of the download.
+  if (mesos === 'real') expect(await realMesos()).not.toHaveProperty('what');
   const file = {
     schema: 'succession.hosts-lab/1',
     name: 'test',
-    dcos: { version, variant, security, customCa, exhibitorTls, config: options.config },
+    dcos: { version, variant, security, customCa, exhibitorTls, mesos, config: options.config },
     profile: options.profile,
     bootstrap,
     masters,

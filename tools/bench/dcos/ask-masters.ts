@@ -1,5 +1,7 @@
 // Questions to the masters of a lab. This process must be in the network of the lab.
 
+import { request } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod';
 import { queryOwnState } from '../../../src/clients/exhibitor.js';
@@ -7,7 +9,6 @@ import { requestJson } from '../../../src/clients/http.js';
 import { parseServerAnswer } from '../../../src/clients/zookeeper/four-letter-answers.js';
 import { sendFourLetterWord } from '../../../src/clients/zookeeper/four-letter.js';
 import type { Address } from '../../../src/model/ensemble.js';
-import { withLimit } from '../../../src/time/limit.js';
 import { signal } from '../measure.js';
 
 const timeoutMs = 2000;
@@ -40,20 +41,62 @@ export async function exhibitorSays(address: Address): Promise<string | null> {
   return answer.kind === 'answered' ? answer.value.description : null;
 }
 
-/** Only an elected master that has read its registry answers `/slaves` itself. The others redirect, or answer 503. */
-export async function leadsMesos(address: Address): Promise<boolean> {
-  try {
-    return await withLimit({ limitMs: timeoutMs }, async (limit) => {
-      const response = await fetch(`http://${address}:5050/slaves`, {
-        redirect: 'manual',
-        signal: limit.signal,
-      });
-      await response.body?.cancel();
-      return response.status === 200;
+/** The body of an answer with status 200, or else null. Follows no redirect, and keeps the connection for the next request. */
+export function askMesos(
+  host: Address,
+  method: 'GET' | 'POST' | 'PUT',
+  path: string,
+  body?: object,
+): Promise<string | null> {
+  return new Promise((resolve) => {
+    const headers = { 'Content-Type': 'application/json' };
+    const sent = request({ host, port: 5050, method, path, headers, timeout: timeoutMs }, (response) => {
+      resolve(
+        text(response).then(
+          (answer) => (response.statusCode === 200 ? answer : null),
+          () => null,
+        ),
+      );
     });
-  } catch {
-    return false;
+    sent.on('timeout', () => sent.destroy()).on('error', () => resolve(null));
+    sent.end(JSON.stringify(body));
+  });
+}
+
+/** Only an elected master that has read its registry answers `GET_HEALTH`. It answers `/slaves` before that. */
+export async function leadsMesos(address: Address): Promise<boolean> {
+  return (await askMesos(address, 'POST', '/api/v1', { type: 'GET_HEALTH' })) !== null;
+}
+
+export async function workingMesosLeader(masters: readonly Address[]): Promise<Address | null> {
+  const leads = await Promise.all(masters.map(leadsMesos));
+  return masters[leads.indexOf(true)] ?? null;
+}
+
+/** Waits for a working leader. Rejects after two minutes. */
+export async function readFromMesosLeader<Value>(
+  masters: readonly Address[],
+  path: string,
+  schema: z.ZodType<Value>,
+): Promise<Value> {
+  const endMs = performance.now() + 120_000;
+  while (performance.now() < endMs) {
+    const leader = await workingMesosLeader(masters);
+    const answer = leader === null ? null : await askMesos(leader, 'GET', path);
+    if (answer !== null) return schema.parse(JSON.parse(answer));
+    await sleep(500);
   }
+  throw new Error(`no Mesos leader answers ${path}`);
+}
+
+/** The active agents as `ADDRESS ID`, sorted. */
+export async function activeAgents(masters: readonly Address[]): Promise<readonly string[]> {
+  const agent = z.object({ id: z.string(), hostname: z.string(), active: z.boolean() });
+  const { slaves } = await readFromMesosLeader(masters, '/slaves', z.object({ slaves: z.array(agent) }));
+  return slaves
+    .filter(({ active }) => active)
+    .map(({ hostname, id }) => `${hostname} ${id}`)
+    .toSorted();
 }
 
 /** Whether the replicated logs of Mesos and of the overlay have recovered on this master. */

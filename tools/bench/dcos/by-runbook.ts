@@ -67,7 +67,7 @@ async function generateScripts(place: Workplace, { change }: Job): Promise<strin
     ...(change.kind === 'expand' ? [] : [`-e '/^- ${change.outgoing}$/d'`]),
   ];
   await runOn(place, bootstrapNode, `sed -i ${edits.join(' ')} /root/dcos/genconf/config.yaml`);
-  const generate = `bash ${generatorName('open')} --generate-node-upgrade-script ${dcosRelease}`;
+  const generate = `bash ${generatorName(place.variant)} --generate-node-upgrade-script ${dcosRelease}`;
   const output = await runOn(place, bootstrapNode, `cd /root/dcos && ${generate} 2>&1`);
   const url = /Node upgrade script URL: (\S+)/.exec(output)?.[1];
   if (url === undefined) throw new Error(`the generator printed no URL of an upgrade script:\n${output}`);

@@ -8,6 +8,9 @@ export type JobName = (typeof jobNames)[number];
 export const ways = ['runbook', 'succession'] as const;
 export type Way = (typeof ways)[number];
 
+export const variants = ['open', 'enterprise'] as const;
+export type Variant = (typeof variants)[number];
+
 /** Who leads Mesos at the start: the outgoing master, or the one that the plan of `succession` updates first or last. */
 export const mesosLeaders = ['outgoing', 'first', 'last'] as const;
 export type MesosLeader = (typeof mesosLeaders)[number];
@@ -75,4 +78,9 @@ export function stayingMasters({ masters, change }: Job): readonly Address[] {
 /** The masters after the job. */
 export function finalMasters(job: Job): readonly Address[] {
   return [...stayingMasters(job), ...job.change.added];
+}
+
+/** The old and new masters whose hosts have power. */
+export function runningMasters(job: Job): readonly Address[] {
+  return job.change.kind === 'recover' ? finalMasters(job) : [...job.masters, ...job.change.added];
 }

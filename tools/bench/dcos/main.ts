@@ -1,10 +1,12 @@
 // Does the jobs of the manual runbook on labs of DC/OS hosts: by the runbook, and by `succession`. Needs root.
+// Mesos is real. The first call downloads it: see tools/dcos-lab/README.md.
 //
 // npm run bench:dcos [-- OPTIONS]
 //
 //   --job NAMES    some of replace,recover,expand,expand-last
 //   --by NAMES     runbook or succession
 //   --mesos NAMES  who leads Mesos at the start: some of outgoing,first,last
+//   --variant NAME open (default) or enterprise
 //   --labs N       how many labs run at once; default 1
 //   --keep FOLDER  keep the logs, the samples and the run folder of each run in a new folder below FOLDER
 //   --check-ms N   a shorter interval of Exhibitor's checks, to try the benchmark. Do not publish such figures.
@@ -16,10 +18,10 @@ import * as z from 'zod';
 import { hostsLab, type HostsLab } from '../../../test/support/dcos-lab/hosts-lab.js';
 import { runInLab } from '../../dcos-lab/lab/lab-process.js';
 import { whyNoHosts } from '../../dcos-lab/lab/requirements.js';
+import { realMesos } from '../../dcos-lab/real-mesos/real-mesos.js';
 import {
   bootstrapNode,
   dcosRelease,
-  finalMasters,
   type Job,
   type JobName,
   jobNames,
@@ -27,6 +29,8 @@ import {
   type MesosLeader,
   mesosLeaders,
   privateAgent,
+  runningMasters,
+  variants,
   type Way,
   ways,
 } from './jobs.js';
@@ -37,6 +41,7 @@ const { values } = parseArgs({
     job: { type: 'string', default: jobNames.join(',') },
     by: { type: 'string', default: ways.join(',') },
     mesos: { type: 'string', default: mesosLeaders.join(',') },
+    variant: { type: 'string', default: 'open' },
     labs: { type: 'string', default: '1' },
     keep: { type: 'string' },
     'check-ms': { type: 'string', default: '30000' },
@@ -48,6 +53,7 @@ const parsed = z
     job: z.array(z.enum(jobNames)),
     by: z.array(z.enum(ways)),
     mesos: z.array(z.enum(mesosLeaders)),
+    variant: z.enum(variants),
     labs: positive,
     'check-ms': positive,
   })
@@ -58,9 +64,11 @@ const parsed = z
     mesos: values.mesos.split(','),
   });
 if (!parsed.success) refuse(z.prettifyError(parsed.error));
-const { job: chosenJobs, by: chosenWays, mesos, labs, 'check-ms': checkMs } = parsed.data;
+const { job: chosenJobs, by: chosenWays, mesos, variant, labs, 'check-ms': checkMs } = parsed.data;
 const lacking = whyNoHosts();
 if (lacking !== null) refuse(`No lab: ${lacking.reason}.\n  ${lacking.remedy}`);
+const built = await realMesos();
+if (built.kind === 'missing') refuse(`No lab: ${built.what}.\n  ${built.remedy}`);
 
 const waiting = chosenJobs.flatMap((name) =>
   mesos
@@ -71,7 +79,7 @@ const waiting = chosenJobs.flatMap((name) =>
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => waiting.splice(0));
 
 process.stdout.write(
-  `DC/OS ${dcosRelease}, profile coreos, Exhibitor checks every ${checkMs / 1000} s\n\n${tableHead}`,
+  `DC/OS ${dcosRelease} ${variant}, real Mesos, profile coreos, Exhibitor checks every ${checkMs / 1000} s\n\n${tableHead}`,
 );
 await Promise.all(Array.from({ length: labs }, measureWaitingRuns));
 
@@ -99,7 +107,7 @@ async function measureOnNewLab(name: JobName, way: Way, mesosLeader: MesosLeader
   try {
     const parent = resolve(values.keep ?? lab.home);
     mkdirSync(parent, { recursive: true });
-    const recordFolder = mkdtempSync(join(parent, `${name}-${mesosLeader}-by-${way}-`));
+    const recordFolder = mkdtempSync(join(parent, `${variant}-${name}-${mesosLeader}-by-${way}-`));
     const program = [process.execPath, ...process.execArgv, join(import.meta.dirname, 'measure-job.ts')];
     const status = await runInLab(lab.folder, [
       ...program,
@@ -109,6 +117,7 @@ async function measureOnNewLab(name: JobName, way: Way, mesosLeader: MesosLeader
       lab.folder,
       recordFolder,
       String(checkMs),
+      variant,
     ]);
     if (values.keep !== undefined) await saveLogs(lab, job, recordFolder);
     if (status !== 0) throw new Error(`the measurement ended with exit status ${status ?? 'none'}`);
@@ -122,7 +131,7 @@ function labFileFor({ masters, change }: Job): object {
   return {
     schema: 'succession.hosts-lab/1',
     name: 'bench',
-    dcos: { version: dcosRelease, variant: 'open' },
+    dcos: { version: dcosRelease, variant, mesos: 'real' },
     profile: 'coreos',
     bootstrap: bootstrapNode,
     masters,
@@ -138,7 +147,9 @@ async function saveLogs(lab: HostsLab, job: Job, folder: string): Promise<void> 
     'journal.log': 'journalctl -q --no-pager -o short-precise -u dcos-exhibitor -u dcos-mesos-master',
     'zookeeper.log': 'cat /var/lib/dcos/exhibitor/zookeeper/zookeeper.out',
   };
-  for (const master of finalMasters(job))
+  const agentLog = 'journalctl -q --no-pager -o short-precise -u dcos-mesos-slave';
+  writeFileSync(join(folder, 'agent.journal.log'), await lab.on(privateAgent, agentLog).catch(String));
+  for (const master of runningMasters(job))
     for (const [name, command] of Object.entries(commands))
       writeFileSync(join(folder, `${master}.${name}`), await lab.on(master, command).catch(String));
 }

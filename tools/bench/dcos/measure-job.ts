@@ -1,6 +1,6 @@
 // Measures one job on a running lab, and prints its row. `main.ts` starts this program in the network of the lab.
 //
-// Arguments: job, way, leader of Mesos, folder of the lab, folder for the records, interval of Exhibitor's checks in ms.
+// Arguments: job, way, leader of Mesos, folder of the lab, folder for the records, interval of Exhibitor's checks in ms, variant.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,17 +8,26 @@ import * as z from 'zod';
 import { doByRunbook } from './by-runbook.js';
 import { planBySuccession } from './by-succession.js';
 import { timeDown, timeWithoutLeader } from './down-times.js';
-import { finalMasters, jobNames, jobs, mesosLeaders, ways } from './jobs.js';
+import { finalMasters, jobNames, jobs, mesosLeaders, runningMasters, variants, ways } from './jobs.js';
+import { countLostRoles, startRegistryWriter } from './registry-writer.js';
 import { demandServing, reachStartingState } from './starting-state.js';
 import { type JobFigures, tableRow } from './table.js';
 import { watchMasters } from './watch-masters.js';
 import { logStep } from './workplace.js';
 import { countLost, startWriters } from './writers.js';
 
-const [name, way, mesosLeader, labFolder, recordFolder, checkMs] = z
-  .tuple([z.enum(jobNames), z.enum(ways), z.enum(mesosLeaders), z.string(), z.string(), z.coerce.number()])
+const [name, way, mesosLeader, labFolder, recordFolder, checkMs, variant] = z
+  .tuple([
+    z.enum(jobNames),
+    z.enum(ways),
+    z.enum(mesosLeaders),
+    z.string(),
+    z.string(),
+    z.coerce.number(),
+    z.enum(variants),
+  ])
   .parse(process.argv.slice(2));
-const place = { labFolder, recordFolder, checkMs };
+const place = { labFolder, recordFolder, checkMs, variant };
 const job = jobs[name];
 const save = (file: string, value: object): void =>
   writeFileSync(join(recordFolder, file), `${JSON.stringify(value, null, 2)}\n`);
@@ -27,7 +36,8 @@ await reachStartingState(place, job, z.string().parse(job.mesosLeaders[mesosLead
 const work = way === 'runbook' ? () => doByRunbook(place, job) : await planBySuccession(place, job);
 
 // A client that tries a host without power waits for seconds. That gap would say nothing about the job.
-const running = job.change.kind === 'recover' ? finalMasters(job) : [...job.masters, ...job.change.added];
+const running = runningMasters(job);
+const registryWriter = startRegistryWriter(running);
 const writers = startWriters(running);
 const watch = watchMasters(running);
 logStep(place, 'the measurement begins');
@@ -35,7 +45,11 @@ const startMs = Date.now();
 const outcome = await work();
 const endMs = Date.now();
 logStep(place, 'the measurement ends');
-const [written, histories] = await Promise.all([writers.stop(), watch.stop()]);
+const [written, histories, registry] = await Promise.all([
+  writers.stop(),
+  watch.stop(),
+  registryWriter.stop(),
+]);
 save('samples.json', { startMs, endMs, gaps: written.gaps, histories });
 
 await demandServing(finalMasters(job));
@@ -48,12 +62,17 @@ const figures: JobFigures = {
     histories.map(({ leadsMesos }) => leadsMesos),
     endMs,
   ),
+  registry: {
+    acknowledged: registry.roles.length,
+    lost: await countLostRoles(registry, finalMasters(job)),
+    longestGapMs: registry.longestGapMs,
+  },
   downTimes: outcome.upgrades.flatMap(({ address, atMs }) => {
     const samples = histories.find((history) => history.address === address)?.zooKeeper ?? [];
     return timeDown(samples, atMs, endMs) ?? [];
   }),
   tookMs: endMs - startMs,
 };
-save('figures.json', { job: name, mesosLeader, checkMs, ...figures, ...outcome });
+save('figures.json', { job: name, variant, mesosLeader, checkMs, ...figures, ...outcome });
 process.stdout.write(tableRow(name, mesosLeader, figures, outcome));
-if (way === 'succession' && figures.lost > 0) process.exitCode = 1;
+if (way === 'succession' && figures.lost + figures.registry.lost > 0) process.exitCode = 1;

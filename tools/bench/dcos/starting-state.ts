@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address } from '../../../src/model/ensemble.js';
 import { giveOrder } from '../../dcos-lab/lab/lab.js';
 import {
+  activeAgents,
   exhibitorSays,
   type FindMissing,
   hasRecoveredLogs,
@@ -16,6 +17,7 @@ import { type Job, stayingMasters } from './jobs.js';
 import { logStep, runOn, type Workplace } from './workplace.js';
 
 const limitMs = 5 * 60_000;
+const electionMs = 15_000;
 const maxElections = 8;
 /** Longer than the session of a Mesos master (10 s), so that the election of another one is over before the job. */
 const sessionEndMs = 12_000;
@@ -26,15 +28,19 @@ const sessionEndMs = 12_000;
  */
 export async function reachStartingState(place: Workplace, job: Job, mesosLeader: Address): Promise<void> {
   await electLeader(place, job);
-  await electMesosLeader(place, job.masters, mesosLeader);
+  await queueMesosMasters(place, job.masters, mesosLeader);
   if (job.change.kind === 'recover') {
     logStep(place, `${job.change.outgoing}: cut the power`);
     const killed = await giveOrder(place.labFolder, `kill ${job.change.outgoing}`);
     if (killed.kind !== 'done')
       throw new Error(`can't cut the power of ${job.change.outgoing}: ${killed.reason}`);
-    await sleep(sessionEndMs);
   }
+  await sleep(sessionEndMs);
+  await demand(async () => ((await leadsMesos(mesosLeader)) ? null : `${mesosLeader} does not lead Mesos`));
   await demand(() => notHealthy(job.change.kind === 'recover' ? stayingMasters(job) : job.masters));
+  await demand(async () =>
+    (await activeAgents([mesosLeader])).length > 0 ? null : 'the agent has not registered',
+  );
 }
 
 /** Waits until ZooKeeper serves on all these masters. Throws after five minutes. */
@@ -55,8 +61,10 @@ async function electLeader(place: Workplace, { masters, leader }: Job): Promise<
     if (present === undefined) continue;
     const others = masters.filter((address) => address !== present);
     await runOn(place, present, 'curl -fsS http://localhost:8181/exhibitor/v1/cluster/stop');
-    await demand(async () =>
-      (await zooKeeperLeaders(others)).length > 0 ? null : 'ZooKeeper has no leader',
+    // A check of Exhibitor can start the old leader at once, and it can win again. The next round then stops it again.
+    await waitUntilComplete(
+      async () => ((await zooKeeperLeaders(others)).length > 0 ? null : 'no other leader'),
+      electionMs,
     );
     await runOn(place, present, 'curl -fsS http://localhost:8181/exhibitor/v1/cluster/start');
   }
@@ -64,7 +72,7 @@ async function electLeader(place: Workplace, { masters, leader }: Job): Promise<
 }
 
 /** The master that has run longest leads. The others restart in the order of their ids, so both ways get the same queue. */
-async function electMesosLeader(
+async function queueMesosMasters(
   place: Workplace,
   masters: readonly Address[],
   leader: Address,
@@ -76,8 +84,6 @@ async function electMesosLeader(
       (await hasRecoveredLogs(address)) ? null : `Mesos has not started on ${address}`,
     );
   }
-  await sleep(sessionEndMs);
-  await demand(async () => ((await leadsMesos(leader)) ? null : `${leader} does not lead Mesos`));
 }
 
 async function notHealthy(masters: readonly Address[]): Promise<string | null> {

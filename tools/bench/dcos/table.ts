@@ -13,6 +13,7 @@ export interface JobFigures {
   readonly longestGapMs: number;
   readonly withoutWritesMs: number;
   readonly withoutMesosMs: number;
+  readonly registry: { readonly acknowledged: number; readonly lost: number; readonly longestGapMs: number };
   /** How long ZooKeeper was down in each upgrade of a master. */
   readonly downTimes: readonly DownTime[];
   readonly tookMs: number;
@@ -27,6 +28,7 @@ const columns = [
   'longest gap',
   'without writes',
   'without a Mesos leader',
+  'registry writes lost',
   'ZooKeeper down',
   'until it serves',
   'duration',
@@ -42,7 +44,7 @@ export function tableRow(
   figures: JobFigures,
   outcome: Outcome,
 ): string {
-  const { downTimes } = figures;
+  const { downTimes, registry } = figures;
   const notes = notesOf(outcome);
   return line([
     `\`${job}\``,
@@ -53,6 +55,7 @@ export function tableRow(
     duration(figures.longestGapMs),
     duration(figures.withoutWritesMs) + notes.withoutWrites,
     duration(figures.withoutMesosMs) + notes.withoutMesos,
+    `${registry.lost} of ${registry.acknowledged}`,
     medianAndMaximum(downTimes.map(({ closedMs }) => closedMs)),
     medianAndMaximum(downTimes.map(({ notServingMs }) => notServingMs)),
     duration(figures.tookMs) + notes.took,

@@ -6,7 +6,7 @@ import { leadsMesos, zooKeeperState, type ZooKeeperState } from './ask-masters.j
 import type { Sample } from './down-times.js';
 
 const zooKeeperEveryMs = 250;
-const mesosEveryMs = 1000;
+const mesosEveryMs = 200;
 
 /** The first sample of one master, and each sample that differs from the one before. Times are since the epoch. */
 export interface MasterHistory {

@@ -5,8 +5,10 @@ import { join } from 'node:path';
 import type { Address } from '../../../src/model/ensemble.js';
 import type { Expected } from '../../../src/planner/plan.js';
 import { onHost } from '../../dcos-lab/lab/lab-process.js';
+import type { Variant } from './jobs.js';
 
 export interface Workplace {
+  readonly variant: Variant;
   readonly labFolder: string;
   /** For logs, samples and the run folder of `succession`. */
   readonly recordFolder: string;

@@ -99,6 +99,8 @@ async function installAll(
 /** Waits until every master serves, by a script on each. */
 async function settle({ directory, file, version }: DcosInstallation): Promise<string | undefined> {
   const { masters, dcos } = file;
+  if ((file.timing['exhibitorCheckMs'] ?? Infinity) > 10_000)
+    await Promise.all(masters.map((master) => onHost(directory, master, startZooKeeper)));
   const until = Date.now() + settleLimitSeconds * 1000;
   for (const master of masters) {
     const leftSeconds = Math.max(1, Math.ceil((until - Date.now()) / 1000));
@@ -113,8 +115,33 @@ async function settle({ directory, file, version }: DcosInstallation): Promise<s
     const trouble = await must(directory, master, `bash -s ${quote(...words.map(String))}`, settleScript);
     if (trouble !== undefined) return trouble;
   }
-  return undefined;
+  if (dcos.mesos === 'stand-in') return undefined;
+  const troubles = await Promise.all(
+    masters.map((master) => must(directory, master, `bash -s ${quote(...masters)}`, leaderScript)),
+  );
+  return troubles.find((trouble) => trouble !== undefined);
 }
+
+/** Saves the wait for Exhibitor's first check. If Exhibitor refuses the request, that check starts ZooKeeper. */
+const startZooKeeper =
+  '/usr/bin/curl -s -m 5 --retry 10 --retry-delay 1 --retry-connrefused http://localhost:8181/exhibitor/v1/cluster/start';
+
+/**
+ * Waits for a working leader of real Mesos. The first leader hangs for a minute if it asks its replicas before they vote.
+ * A restart is faster.
+ */
+const leaderScript = `
+health() { curl -s -m 5 -H 'Content-Type: application/json' -d '{"type":"GET_HEALTH"}' "http://$1:5050/api/v1"; }
+own=$(/opt/mesosphere/bin/detect_ip) stuck=0
+while [ $SECONDS -lt ${settleLimitSeconds} ]; do
+  for master; do health "$master" | grep -q healthy && exit 0; done
+  if health "$own" | grep -q recovery; then stuck=$((stuck + 1)); else stuck=0; fi
+  [ $stuck != 3 ] || systemctl restart dcos-mesos-master
+  sleep 1
+done
+echo 'Mesos has no working leader' >&2
+exit 1
+`;
 
 /** Uses the certificate of Exhibitor and the token of Mesos if the cluster has them. */
 const settleScript = `

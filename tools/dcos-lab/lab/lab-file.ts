@@ -36,6 +36,8 @@ const contentSchema = z.strictObject({
     customCa: z.boolean().default(false),
     /** Whether Exhibitor requires client certificates (`exhibitor_tls_enabled`, from 2.0 on). */
     exhibitorTls: z.boolean().default(false),
+    /** `real`: masters and agents of Mesos 1.4.3, which the lab downloads. They run no tasks. */
+    mesos: z.enum(['stand-in', 'real']).default('stand-in'),
     /** Further keys of config.yaml. */
     config: z.record(z.string(), z.string()).default({}),
   }),
@@ -61,7 +63,7 @@ const contentSchema = z.strictObject({
 export type HostsFile = Readonly<z.infer<typeof contentSchema>>;
 
 const schema = contentSchema.superRefine((file, context) => {
-  const { variant, version, security, customCa, exhibitorTls } = file.dcos;
+  const { variant, version, security, customCa, exhibitorTls, mesos } = file.dcos;
   const facts = dcosVersion(version);
   const issue = (key: string, message: string): void =>
     context.addIssue({ code: 'custom', path: ['dcos', key], message });
@@ -70,6 +72,8 @@ const schema = contentSchema.superRefine((file, context) => {
     issue('customCa', 'is of the enterprise variant from 1.10 on, permissive or strict');
   if (exhibitorTls && (variant === 'open' || facts?.bootstrapCa !== true))
     issue('exhibitorTls', 'is of the enterprise variant from 2.0 on');
+  if (mesos === 'real' && security === 'strict')
+    issue('mesos', 'real Mesos has no TLS here, which strict security needs');
   const all = machinesOf(file).map((machine) => machine.address);
   const twice = all.find((one, index) => all.indexOf(one) < index);
   if (twice !== undefined) context.addIssue({ code: 'custom', message: `names ${twice} twice` });

@@ -11,6 +11,8 @@ import { bootstrapFiles } from '../stand-ins/installer/bootstrap-files.js';
 import type { LabFile } from '../stand-ins/installer/lab-order.js';
 import { findDistribution } from '../../../src/lab/processes/zookeeper-distribution.js';
 import { makeAuthority } from '../stand-ins/web/certificates.js';
+import { realMesosFolder } from '../real-mesos/place.js';
+import { realMesos } from '../real-mesos/real-mesos.js';
 import type { HostsFile } from './lab-file.js';
 import { type SharedFolder, superuser } from './lab-folder.js';
 
@@ -18,7 +20,7 @@ export type Preparation =
   | {
       readonly kind: 'ready';
       readonly version: DcosVersion;
-      /** The ZooKeeper of this DC/OS version. */
+      /** The ZooKeeper of this DC/OS version, and real Mesos if the lab has it. */
       readonly shared: readonly SharedFolder[];
       readonly files: readonly LabFile[];
     }
@@ -33,7 +35,7 @@ export const authorityKeys = {
 /** The vendor's Ansible roles write a random key there, and the same key to each master. */
 export const presharedKeyFile = 'genconf/ca/psk';
 
-/** Downloads ZooKeeper if it is missing. */
+/** Downloads ZooKeeper and real Mesos if the lab needs them and they are missing. */
 export async function prepareDcos(file: HostsFile): Promise<Preparation> {
   const { dcos, bootstrap, masters, agents } = file;
   const version = dcosVersion(dcos.version);
@@ -72,6 +74,11 @@ export async function prepareDcos(file: HostsFile): Promise<Preparation> {
   if (found.kind === 'missing') return missing(found.what, found.remedy);
   const [jar = ''] = found.distribution.classPath.split(':');
   const shared = [{ here: dirname(jar), there: `/usr/lib/zookeeper/${version.zookeeper}` }];
+  if (dcos.mesos === 'real') {
+    const mesos = await realMesos();
+    if (mesos.kind === 'missing') return missing(mesos.what, mesos.remedy);
+    shared.push({ here: mesos.folder, there: realMesosFolder });
+  }
   return { kind: 'ready', version, shared, files };
 }
 

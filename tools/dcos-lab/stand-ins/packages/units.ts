@@ -5,6 +5,8 @@
 // - Marathon and CockroachDB run as root.
 // - Admin Router always calls `bootstrap`. In 1.9.10 and 1.11.12 the original does not.
 
+import { existsSync } from 'node:fs';
+import { realMesosFolder } from '../../real-mesos/place.js';
 import { dcosVersion } from '../../../../src/platforms/dcos/versions.js';
 import { exhibitorArtifacts, mayHaveExhibitorTls } from '../../../../src/platforms/dcos/enterprise-places.js';
 import type { PackageFile } from './package.js';
@@ -61,6 +63,10 @@ export function exhibitorUnits(settings: Settings): readonly PackageFile[] {
   });
 }
 
+function mesos(role: 'master' | 'agent'): string {
+  return existsSync(realMesosFolder) ? `${realMesosFolder}/unit.sh ${role}` : program(`mesos-${role}`);
+}
+
 /** The Mesos master, and the agent with two names. */
 export function mesosUnits(settings: Settings): readonly PackageFile[] {
   const agent = (name: string, role: Role): ServiceUnit => ({
@@ -74,7 +80,7 @@ export function mesosUnits(settings: Settings): readonly PackageFile[] {
       'EnvironmentFile=/opt/mesosphere/environment',
       'EnvironmentFile=/opt/mesosphere/etc/mesos-slave-common',
       gate(name),
-      `ExecStart=${program('mesos-agent')}`,
+      `ExecStart=${mesos('agent')}`,
     ],
   });
   return [
@@ -89,7 +95,7 @@ export function mesosUnits(settings: Settings): readonly PackageFile[] {
         // The operator's own file. DC/OS reads it from 1.12 on.
         'EnvironmentFile=-/etc/mesosphere/mesos/master.env',
         gate('dcos-mesos-master'),
-        `ExecStart=${program('mesos-master')}`,
+        `ExecStart=${mesos('master')}`,
       ],
     }),
     ...files(agent('dcos-mesos-slave', 'slave')),
