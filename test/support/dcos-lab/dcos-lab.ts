@@ -57,6 +57,9 @@ const shrunk = {
   marathonLookMs: 1000,
 };
 
+/** A leader of the stand-in that can't read its registry ends after this time. Real Mesos keeps its 60 s. */
+const mesosFetchMs = 20_000;
+
 /** Starts the hosts and installs DC/OS on them. */
 export async function dcosLab(options: DcosLabOptions): Promise<DcosLab> {
   const { version, masters, spares = [], variant = 'enterprise', timing = {} } = options;
@@ -73,7 +76,7 @@ export async function dcosLab(options: DcosLabOptions): Promise<DcosLab> {
     spares,
     agents: { private: options.privateAgents ?? [], public: options.publicAgents ?? [] },
     dns: { names: ['masters.test.example'] },
-    timing: { ...shrunk, ...timing },
+    timing: { ...shrunk, ...(mesos === 'stand-in' && { mesosFetchMs }), ...timing },
   };
   const lab = await hostsLab(file);
   const clusterFile = join(lab.folder, 'succession.yaml');

@@ -1,13 +1,15 @@
-// Leaders and quorums of the Mesos masters in a lab, from their own journals.
+// Leaders and quorums of the Mesos masters in a lab, from their own journals. Real Mesos and the stand-in log the same words.
 
 import type { DcosLab } from './dcos-lab.js';
 
 const sampleMs = 100;
 
-/** A time for which a master led. `to` is infinite while it still leads. Times in ms since the epoch. */
+/** A time for which a master was elected. `to` is infinite while it still leads. Times in ms since the epoch. */
 interface Term {
   readonly master: string;
   readonly from: number;
+  /** When it had read its registry. Infinite if it never did. */
+  readonly worksFrom: number;
   readonly to: number;
 }
 
@@ -54,24 +56,27 @@ function historyOf(master: string, journal: string): MesosHistory {
   const terms: Term[] = [];
   let run: Omit<Run, 'to'> | null = null;
   let elected: number | null = null;
+  let worksFrom = Infinity;
   const end = (to: number): void => {
     if (run !== null) runs.push({ ...run, to });
-    if (elected !== null) terms.push({ master, from: elected, to });
+    if (elected !== null) terms.push({ master, from: elected, worksFrom, to });
     run = null;
     elected = null;
+    worksFrom = Infinity;
   };
   for (const line of journal.split('\n')) {
     const at = Number(line.split(' ', 1)[0]) * 1000;
     const quorum = /: master \S+ at \S+, quorum (\d+)/.exec(line)?.[1];
     if (quorum !== undefined) run = { from: at, quorum: Number(quorum) };
     else if (line.includes('Elected as the leading master!')) elected = at;
-    else if (/: Stopping|: Stopped|Main process exited|committing suicide/.test(line)) end(at);
+    else if (line.includes('Successfully recovered registrar')) worksFrom = at;
+    else if (/systemd\[1\]: Stopp(?:ing|ed)|Main process exited|committing suicide/.test(line)) end(at);
   }
   end(Infinity);
   return { runs, terms };
 }
 
-/** For how long within `[from, to]` no master led, and for how long fewer than `quorum` masters ran. In ms. */
+/** For how long within `[from, to]` no leader worked, and for how long fewer than `quorum` masters ran. In ms. */
 export function mesosGaps(
   histories: ReadonlyMap<string, MesosHistory>,
   { from, to }: { readonly from: number; readonly to: number },
@@ -90,7 +95,10 @@ export function mesosGaps(
     moments.filter((at) => spans.filter((span) => span.from <= at && at < span.to).length < least).length *
     sampleMs;
   return {
-    leaderlessMs: timeWithFewer(terms, 1),
+    leaderlessMs: timeWithFewer(
+      terms.map((term) => ({ from: term.worksFrom, to: term.to })),
+      1,
+    ),
     belowQuorumMs: timeWithFewer(runs, quorum),
     failovers: terms.filter((term) => term.from >= from && term.from <= to).length,
   };

@@ -31,3 +31,17 @@ masters: [10.0.0.300]
     expect.stringMatching(/10\.0\.0\.1 twice/),
   ]);
 });
+
+test('a lab has real Mesos only if its file asks for it, and never with strict security', () => {
+  const file = {
+    schema: 'succession.hosts-lab/1',
+    name: 'small',
+    bootstrap: '10.0.0.1',
+    masters: ['10.0.0.2'],
+  };
+  const parse = (keys: object) =>
+    parseHostsFile(JSON.stringify({ ...file, dcos: { version: '1.9.10', ...keys } }), 'lab.yaml');
+  expect(parse({})).toMatchObject({ value: { dcos: { mesos: 'stand-in' } } });
+  expect(parse({ mesos: 'real' })).toMatchObject({ value: { dcos: { mesos: 'real' } } });
+  expect(parse({ mesos: 'real', security: 'strict' })).toMatchObject({ ok: false });
+});

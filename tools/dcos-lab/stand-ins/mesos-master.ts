@@ -8,7 +8,11 @@
 // - A leader also ends when it can't write to the overlay's log. In the original, only the overlay waits.
 // - Agents in the registry that do not return stay there. The original marks them as unreachable after ten minutes.
 // - A stopped agent stays active until its removal. The original notices the closed connection.
-// - ZooKeeper is read at intervals, not with watches.
+// - ZooKeeper is read at intervals, not with watches. So a new leader always knows which replicas have left. The original can
+//   learn of its election first, and hang.
+// - It repeats a write that too few replicas have answered, and the first read of a new cluster. The original repeats neither.
+//
+// test/hosts/dcos-lab/mesos.test.ts holds it to real Mesos.
 
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
@@ -36,7 +40,9 @@ const port = 5050;
 const masterCount = Number(readText(host.path('/opt/mesosphere/etc/master_count'))?.trim() ?? 1);
 const quorum = Number(process.env['MESOS_QUORUM'] ?? quorumOf(masterCount));
 const workDir = host.path(process.env['MESOS_WORK_DIR'] ?? '/var/lib/dcos/mesos/master');
-/** MESOS_REGISTRY_FETCH_TIMEOUT and MESOS_REGISTRY_STORE_TIMEOUT. */
+/** MESOS_REGISTRY_FETCH_TIMEOUT. */
+const fetchLimitMs = host.timing('mesosFetchMs', 60_000);
+/** MESOS_REGISTRY_STORE_TIMEOUT. */
 const registryLimitMs = host.timing('mesosRegistryMs', 60_000);
 /** The interval between reads of ZooKeeper (the original uses watches), and between tries to recover a log. */
 const lookMs = host.timing('mesosLookMs', 1000);
@@ -58,7 +64,9 @@ const session = zooKeeperSession(
   10_000,
 );
 const cache: NodeCache = new Map();
-const present: Record<LogName, readonly string[]> = { registrar: [], overlay: [] };
+const ownReplica = `${address}:${port}`;
+/** The own replica, and those that ZooKeeper names: also empty ones, and stopped ones until their sessions end. */
+const present: Record<LogName, readonly string[]> = { registrar: [ownReplica], overlay: [ownReplica] };
 const logs: Readonly<Record<LogName, ReplicatedLog>> = {
   registrar: openLog('registrar', join(workDir, 'replicated_log')),
   // MESOS_WORK_DIR does not move it: `replicated_log_dir` in etc/overlay/config/master.json.
@@ -94,7 +102,7 @@ for (;;) {
 function openLog(name: LogName, folder: string): ReplicatedLog {
   const others: Broadcast = (request) =>
     present[name]
-      .filter((peer) => peer !== `${address}:${port}`)
+      .filter((peer) => peer !== ownReplica)
       .map((peer) => askReplica(peer, name, request, scheme));
   return replicatedLog(openReplica(folder), quorum, others);
 }
@@ -104,6 +112,10 @@ async function recoverLog(name: LogName): Promise<void> {
   say(`${name}: the log has recovered`);
 }
 
+function replicaId(name: LogName): string {
+  return `log-replica(${name === 'registrar' ? 1 : 2})@${ownReplica}`;
+}
+
 /** Joins the groups again after a new session, and reads their members. */
 async function lookAtZooKeeper(): Promise<void> {
   try {
@@ -111,17 +123,19 @@ async function lookAtZooKeeper(): Promise<void> {
       if (joined?.incarnation !== session.incarnation()) {
         // The session of the leader has ended with its node. Another master can lead already.
         if (elected) giveUp('Lost leadership... committing suicide!');
-        for (const name of ['registrar', 'overlay'] as const) {
-          const replica = `log-replica(${name === 'registrar' ? 1 : 2})@${address}:${port}`;
-          await joinReplicas(connection, replicaGroups[name], replica);
-        }
+        for (const name of ['registrar', 'overlay'] as const)
+          await joinReplicas(connection, replicaGroups[name], replicaId(name));
         const contender = await contend(connection, { id, address, port });
         joined = { incarnation: session.incarnation(), contender };
       }
+      // The leader is read first, so that the list of replicas is not older than the election.
+      const first = await readLeader(connection, cache);
       for (const name of ['registrar', 'overlay'] as const) {
-        present[name] = await readReplicas(connection, replicaGroups[name], cache);
+        const named = await readReplicas(connection, replicaGroups[name], cache);
+        if (!named.includes(ownReplica)) await joinReplicas(connection, replicaGroups[name], replicaId(name));
+        present[name] = [...new Set([ownReplica, ...named])];
       }
-      leader = await readLeader(connection, cache);
+      leader = first;
     });
   } catch {
     // The session can continue. If it has ended, the leader is unknown.
@@ -139,14 +153,23 @@ async function lookAtZooKeeper(): Promise<void> {
   }
 }
 
-/** Reads the registry with both logs. A leader that fails ends, so that another one is elected. */
+/**
+ * Reads the registry. The leader waits until ZooKeeper names a quorum of replicas, and asks them once
+ * (`ImplicitPromiseProcess` in `src/log/consensus.cpp`). If too few of them vote, it hangs until the limit, and ends.
+ */
 async function lead(): Promise<void> {
-  await within('Failed to recover registrar: Failed to perform fetch', async () => {
-    const log = logs.registrar;
-    return log.recovered() && (await log.lead()).kind === 'written';
-  });
-  agents = agentsFrom(logs.registrar.values());
-  say(`Recovered registrar: ${agents.recovered.size} agents, ${logs.registrar.values().length} entries`);
+  const log = logs.registrar;
+  const failure = `Failed to recover registrar: Failed to perform fetch within ${fetchLimitMs / 1000}secs`;
+  const limit = setTimeout(() => giveUp(failure), fetchLimitMs);
+  while (!log.recovered() || present.registrar.length < quorum) await sleep(50);
+  while ((await log.lead()).kind !== 'written') {
+    const isNewCluster = log.values().length === 0;
+    if (!isNewCluster) return;
+    await sleep(retryMs);
+  }
+  clearTimeout(limit);
+  agents = agentsFrom(log.values());
+  say(`Successfully recovered registrar: ${agents.recovered.size} agents, ${log.values().length} entries`);
   await append('registrar', `elect ${id} ${address}`);
 }
 
@@ -199,6 +222,8 @@ async function answer(call: Call): Promise<Answer> {
       return json(metrics());
     case '/succession-lab/agent':
       return answerAgent(call);
+    case '/api/v1':
+      return redirect(call.path, false) ?? answerApi(call);
     case '/redirect':
       return redirect(call.path, true);
     case '/slaves':
@@ -217,13 +242,21 @@ function redirect(path: string, always: false): Answer | undefined;
 /** 307 to the leader, 503 without a known leader, undefined on the leader itself. */
 function redirect(path: string, always: boolean): Answer | undefined {
   if (leader === null) return plain('No leader elected', 503);
-  if (!always && elected) return agents === null ? plain('Master has not recovered', 503) : undefined;
+  if (!always && elected) return undefined;
   const place = always ? '' : path;
   return {
     status: 307,
     headers: { Location: `//${leader.address}:${leader.port}${place}` },
     body: '',
   };
+}
+
+/** Of the operator's API, only `GET_HEALTH`. */
+function answerApi(call: Call): Answer {
+  if (agents === null) return plain('Master has not finished recovery', 503);
+  if (call.method !== 'POST') return plain('', 405);
+  if (textOf(parseRecord(call.body), 'type') !== 'GET_HEALTH') return plain('', 400);
+  return json({ type: 'GET_HEALTH', get_health: { healthy: true } });
 }
 
 function answerReplica(name: string, call: Call): Answer {
