@@ -1,4 +1,4 @@
-// From three masters to five and back: with addresses that sort last, and with the runbook's addresses.
+// From three masters to five and back, with real Mesos: with addresses that sort last, and with the runbook's addresses.
 // @module-tag long
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -9,6 +9,7 @@ import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { figures } from '../../support/dcos-lab/lab-figures.js';
 import { expectRunbookEnding } from '../../support/dcos-lab/runbook-ending.js';
 import { mesosHistory, overlaps } from '../../support/dcos-lab/mesos-history.js';
+import { keepingRegistry } from '../../support/dcos-lab/mesos-registry.js';
 
 const lacking = whyNoHosts();
 const masters = ['172.31.27.182', '172.31.27.57', '172.31.31.133'] as const;
@@ -29,13 +30,16 @@ describe.skipIf(lacking !== null)('three masters of DC/OS 1.9.10', () => {
       spares: [...last, ...between],
       privateAgents: [agent],
       security: 'permissive',
+      mesos: 'real',
     });
   });
   afterAll(() => lab.end());
 
   async function apply(name: string, ...change: readonly string[]): Promise<void> {
     const plan = await lab.plan(...change);
-    const end = await lab.cli('apply', plan, ...agreed);
+    const end = await keepingRegistry(lab, [...masters, ...last, ...between], [agent], () =>
+      lab.cli('apply', plan, ...agreed),
+    );
     expect(end.status, end.err).toBe(0);
     const report = reportSchema.parse(JSON.parse(end.out));
     expect(report.verifiedWrites?.lost).toBe(0);

@@ -1,4 +1,4 @@
-// A replacement on DC/OS is rolled back after the first update. The masters are as before, and no write is lost.
+// A replacement on DC/OS with real Mesos is rolled back after the first update. The masters are as before, and no write is lost.
 // @module-tag long
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -10,6 +10,7 @@ import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-la
 import { innerProcess } from '../../support/dcos-lab/hosts-lab.js';
 import { figures } from '../../support/dcos-lab/lab-figures.js';
 import { mesosHistory, overlaps } from '../../support/dcos-lab/mesos-history.js';
+import { keepingRegistry } from '../../support/dcos-lab/mesos-registry.js';
 
 const lacking = whyNoHosts();
 const masters = ['172.31.27.182', '172.31.27.57', '172.31.31.133'] as const;
@@ -31,6 +32,7 @@ describe.skipIf(lacking !== null)('a replacement on DC/OS 1.9.10 is rolled back'
       spares: newMembers,
       privateAgents: [agent],
       security: 'permissive',
+      mesos: 'real',
     });
     before = await packages();
     config = await lab.on(bootstrap, 'cat /root/dcos/genconf/config.yaml');
@@ -85,26 +87,32 @@ describe.skipIf(lacking !== null)('a replacement on DC/OS 1.9.10 is rolled back'
     expect((await lab.cli('status')).out).toMatch(new RegExp(`2 +${old} +(?:leader|follower)`));
   }
 
-  test('Ctrl-C pauses the run after the first update, and it is rolled back', async () => {
-    const command = await replaceUntilUpgrade(newMembers[0], masters[2]);
-    process.kill(innerProcess(command), 'SIGINT');
-    const end = await command.end;
-    expect(end.status, end.err).toBe(4);
-    expect(await packages()).not.toEqual(before);
-    // No master was updated, so no script for the way back exists yet.
-    await rollBack('rolled back after a pause', newMembers[0], 1);
-  });
+  const watched = (job: () => Promise<void>) => () =>
+    keepingRegistry(lab, [...masters, ...newMembers], [agent], job);
+
+  test(
+    'Ctrl-C pauses the run after the first update, and it is rolled back',
+    watched(async () => {
+      const command = await replaceUntilUpgrade(newMembers[0], masters[2]);
+      process.kill(innerProcess(command), 'SIGINT');
+      const end = await command.end;
+      expect(end.status, end.err).toBe(4);
+      expect(await packages()).not.toEqual(before);
+      // No master was updated, so no script for the way back exists yet.
+      await rollBack('rolled back after a pause', newMembers[0], 1);
+    }),
+  );
 
   test(
     'kill -9 during the last update, after the new member has joined, and it is rolled back',
     sweep,
-    async () => {
+    watched(async () => {
       const command = await replaceUntilUpgrade(newMembers[1], masters[0]);
       process.kill(innerProcess(command), 'SIGKILL');
       await command.end;
       // The generator is broken now. The existing script for the way back is still served.
       await lab.on(bootstrap, 'echo exit 1 > /root/dcos/dcos_generate_config.ee.sh');
       await rollBack('rolled back after a kill in the last upgrade', newMembers[1], 0);
-    },
+    }),
   );
 });
