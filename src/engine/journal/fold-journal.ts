@@ -179,6 +179,7 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
     case 'steps-reordered':
       return recordOtherSteps(draft, record);
     case 'fewer-faults-tolerated':
+    case 'mesos-restart':
       draft.deviations.push(record);
       return;
     case 'stage-done':
@@ -187,7 +188,6 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       stage.epochAfter = record.epoch;
       return;
     case 'disk-kept':
-    case 'mesos-restart':
     case 'seeds-given-up':
       return;
     case 'members-given-up':

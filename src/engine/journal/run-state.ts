@@ -132,7 +132,9 @@ export interface RunState extends Pick<
   /** For each host, the server list that its newest observed ZooKeeper process read at its start. */
   readonly loaded: readonly LoadedList[];
   /** Where the run has differed from its plan. */
-  readonly deviations: readonly RecordOf<'reseed' | 'steps-reordered' | 'fewer-faults-tolerated'>[];
+  readonly deviations: readonly RecordOf<
+    'reseed' | 'steps-reordered' | 'fewer-faults-tolerated' | 'mesos-restart'
+  >[];
   readonly failure: Failure | null;
   /** What the servers reported when the run stopped. Empty if they were not asked, or if the run has gone on. */
   readonly serversAtStop: readonly ServerReport[];

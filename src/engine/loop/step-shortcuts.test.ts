@@ -3,6 +3,7 @@ import { dcosRequest, edits, planFrom } from '../../../test/support/run-model/pl
 import { sortedEnsemble } from '../../model/ensemble.js';
 import type { Shortcut } from '../../planner/plan.js';
 import { playSteps } from '../../planner/predict/predict.js';
+import type { PlanRequest } from '../../planner/request.js';
 import { prepareStages } from '../../planner/verify/verify-plan.js';
 import { stepShortcuts } from './step-shortcuts.js';
 
@@ -11,7 +12,7 @@ const lost = host(30);
 const all: readonly Shortcut[] = ['early-start', 'leader-node', 'unreachable-route'];
 
 /** The shortcuts of each step of a plan that replaces the lost id 3. Id 5 leads ZooKeeper, and id 1 leads Mesos. */
-function shortcutsByStep(shortcuts: readonly Shortcut[] | undefined) {
+function shortcutsByStep(shortcuts: readonly Shortcut[] | undefined, other: Partial<PlanRequest> = {}) {
   const plan = planFrom({
     ...dcosRequest,
     current: sortedEnsemble([10, 20, 30, 40, 50].map(host)),
@@ -20,6 +21,7 @@ function shortcutsByStep(shortcuts: readonly Shortcut[] | undefined) {
     gone: [lost],
     change: edits({ replace: [{ old: lost, new: host(35) }] }),
     shortcuts,
+    ...other,
   });
   const [prepared] = prepareStages(plan);
   if (prepared?.kind !== 'task') throw new Error('no stage');
@@ -51,4 +53,20 @@ test('only the step of the Mesos leader deletes a znode, and the new member neve
 
 test.each([[[]], [undefined]])('a plan with the shortcuts %j gets none', (shortcuts) => {
   expect(Object.values(shortcutsByStep(shortcuts)).filter((found) => found !== undefined)).toEqual([]);
+});
+
+test('from three to five, the plain early start waits until all five serve', () => {
+  const old = [10, 20, 30].map(host);
+  const growth = {
+    current: sortedEnsemble(old),
+    leader: host(10),
+    down: [],
+    gone: [],
+    change: edits({ add: [40, 50].map(host) }),
+  };
+  const steps = shortcutsByStep(all, growth);
+  expect(Object.entries(steps).filter(([, found]) => found?.kinds.includes('early-start'))).toMatchObject([
+    [host(50), { updated: { before: [], after: old }, waitsForOthers: true }],
+  ]);
+  expect(steps[host(10)]).toMatchObject({ kinds: ['leader-node'], quorum: 3 });
 });

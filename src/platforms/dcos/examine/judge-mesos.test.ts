@@ -61,7 +61,7 @@ test('a Mesos that refuses access runs, so a dead master explains nothing', () =
   expect(judge([forbidden, ...rest]).faults).toEqual([expect.stringMatching(/^10\.0\.0\.1: .*403$/)]);
   expect(judge([up({ recovered: false }), ...rest])).toEqual({
     faults: [expect.stringMatching(/^10\.0\.0\.1: .*registrar log/)],
-    notes: [expect.stringMatching(/logs .*recovered .*elected/)],
+    notes: [expect.stringMatching(/logs .*recovered .*leads/)],
   });
 });
 
@@ -71,5 +71,16 @@ test('the notes name the masters that were asked, and replicas that could not be
   expect(judgeMesos({ members: 5, strict: true, blockers: [] }, answers, hidden).notes).toEqual([
     expect.stringContaining(`recovered on ${living.join(', ')},`),
     expect.stringMatching(/^not checked: .*replicas.*no permission$/),
+  ]);
+});
+
+test('a leader without its registry is a fault', () => {
+  const log = { recovered: true, ensembleSize: 4 };
+  const stuck: Mesos = {
+    kind: 'answered',
+    value: { elected: true, hasRegistry: false, registrar: log, overlay: log },
+  };
+  expect(judge([stuck, up(), up(), up()], []).faults).toEqual([
+    expect.stringMatching(/10\.0\.0\.1 .*not read its registry/),
   ]);
 });

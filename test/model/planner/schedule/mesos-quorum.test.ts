@@ -93,6 +93,7 @@ test('a plan names only the shortcuts that it uses', () => {
   expect(planOf(pair, usual, true).shortcuts).toEqual(['early-start', 'leader-node', 'unreachable-route']);
   const request = { ...dcosRequest, current: sortedEnsemble(masters.slice(0, 3)), shortcuts: usual };
   expect(planFrom({ ...request, change: edits({ add: masters.slice(3) }) }).shortcuts).toEqual([
+    'early-start',
     'leader-node',
   ]);
   const lost = { gone: ['10.0.0.10'], down: ['10.0.0.10'], change: edits({ rebuild: ['10.0.0.10'] }) };

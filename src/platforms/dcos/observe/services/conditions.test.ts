@@ -51,6 +51,7 @@ function seen(
   readonly open: readonly string[];
   readonly states: Readonly<Record<string, string>>;
   readonly said: string;
+  readonly stuck: readonly string[];
 } {
   const entries = Object.entries(masters);
   const running = entries.map(([address]) => address);
@@ -109,6 +110,7 @@ function seen(
   return {
     open: openGates(facts, moment),
     states: Object.fromEntries(conditions.map(({ code, state }) => [code, state])),
+    stuck: conditions.flatMap(({ stuckLeader }) => stuckLeader ?? []),
     said: conditions.map((condition) => condition.seen).join(' | '),
   };
 }
@@ -276,5 +278,32 @@ describe('conditions that do not pass', () => {
       );
     expect(seen('1.11.12', counting(6)).states['mesos-replicas']).toBe('wait');
     expect(seen('1.11.12', counting(5)).states).toEqual(allPass);
+  });
+});
+
+test('a gate waits for a Mesos master whose early start is slow', () => {
+  const moment = {
+    [a]: up('leader', from),
+    [b]: gated('follower', to),
+    [c]: up('follower', from),
+    [d]: up('follower', from),
+  };
+  expect(seen('1.13.9', moment).states['mesos-logs']).toBe('pass');
+  expect(seen('1.13.9', moment, { released: [b] }).states['mesos-logs']).toBe('wait');
+});
+
+describe('a leader without its registry', () => {
+  const stuck = { ...up('leader', to), mesos: { hasRegistry: false } };
+
+  test('keeps the gate closed, and needs a restart only when its quorum votes', () => {
+    const waits = { 'mesos-leader': 'wait' };
+    const two = { [a]: stuck, [b]: up('follower', to) };
+    expect(seen('2.2.0', { ...two, [c]: up('follower', to) })).toMatchObject({ states: waits, stuck: [a] });
+    expect(seen('2.2.0', { ...two, [c]: gated('follower', to) })).toMatchObject({ states: waits, stuck: [] });
+  });
+
+  test('does not block the step that completes its quorum', () => {
+    const moment = { [a]: stuck, [b]: up('follower', sortedEnsemble([a, b, c])) };
+    expect(seen('2.2.0', moment)).toMatchObject({ states: { 'mesos-leader': 'pass' }, stuck: [] });
   });
 });
