@@ -6,7 +6,6 @@ import { listChildren, createNode } from '../../../src/clients/zookeeper/client.
 import { Connection, withConnection } from '../../../src/clients/zookeeper/connection.js';
 import type { Action } from '../../../src/engine/contract/action.js';
 import type { StepShortcuts } from '../../../src/engine/contract/dependent.js';
-import type { Servers } from '../../../src/lab/simulation/server.js';
 import { sortedEnsemble } from '../../../src/model/ensemble.js';
 import { at } from '../../../src/model/invariant.js';
 import { withShortcuts } from '../../../src/platforms/dcos/actions/shortcuts/with-shortcuts.js';
@@ -16,7 +15,7 @@ import type { Transport } from '../../../src/remote/transport.js';
 import { connectorOver } from '../../../src/servers/connections/cluster-connector.js';
 import { testCluster } from '../../support/dcos/task-context.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
-import { distributions, startServers } from '../../support/zookeeper/zookeeper-servers.js';
+import { distributions, type Servers, startServers } from '../../support/zookeeper/zookeeper-servers.js';
 
 const server = '127.42.7.1';
 const [leader, second, third] = ['127.42.7.2', '127.42.7.3', server];
