@@ -50,6 +50,8 @@ export interface StepShortcuts {
   readonly waitsForOthers: boolean;
   /** The largest quorum of the other members: any of them can lead the dependent service next. */
   readonly quorum: number;
+  /** Whether the step causes an election of ZooKeeper, and no outage. */
+  readonly elects: boolean;
   /** The members that vote in the election of this step, and a lost machine on their list. */
   readonly routes: readonly { readonly member: Address; readonly lost: Address }[];
 }

@@ -52,6 +52,7 @@ export function stepShortcuts(
     updated,
     waitsForOthers: gate !== 'own',
     quorum,
+    elects: step.elections > 0 && step.failureTolerance >= 0,
     routes,
   };
 }

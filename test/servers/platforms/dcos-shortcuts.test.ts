@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { plainAccess } from '../../../src/clients/zookeeper/access.js';
 import { listChildren, createNode } from '../../../src/clients/zookeeper/client.js';
-import { Connection, withConnection } from '../../../src/clients/zookeeper/connection.js';
+import { type Connection, withConnection } from '../../../src/clients/zookeeper/connection.js';
 import type { Action } from '../../../src/engine/contract/action.js';
 import type { StepShortcuts } from '../../../src/engine/contract/dependent.js';
 import { sortedEnsemble } from '../../../src/model/ensemble.js';
@@ -64,6 +64,7 @@ function step(
     updated: { before: [], after: [] },
     waitsForOthers: false,
     quorum: 3,
+    elects: false,
     routes: [],
     ...more,
   };
@@ -97,6 +98,13 @@ test("the stopped replica's znode goes at once, and the leader's only when a quo
   });
   expect(await childrenOf('/mesos')).toEqual(['log_replicas']);
   expect(await childrenOf('/mesos/log_replicas')).toHaveLength(2);
+
+  // Before an election of ZooKeeper, the leadership moves first, but only if the others are a quorum.
+  await create(leaderPath, JSON.stringify({ pid: `master@${leader}:5050` }));
+  for (const quorum of [3, 2])
+    await step([second, third], 'ended=yes\n', { kinds: ['leader-node'], elects: true, quorum }, async () => {
+      expect((await childrenOf('/mesos')).includes('json.info_0000000001')).toBe(quorum === 3);
+    });
 });
 
 test.each([

@@ -14,6 +14,8 @@ const hold = shellFile(new URL('../shell/actions/hold-empty-replica.sh', import.
   'await_voters',
 ]);
 
+const restart = shellFile(new URL('../shell/actions/restart-mesos.sh', import.meta.url));
+
 const timeoutMs = 45_000;
 
 /**
@@ -44,15 +46,13 @@ export async function withEmptyReplicaLast(
 }
 
 /**
+ * Null if the former process has ended. Otherwise why that is not known.
+ *
  * Left alone, a stuck leader ends after 60 s, and systemd starts it 15 s later. Its successor is elected after 10 s, and so can
- * lack a vote too. A restart brings the replica back before that election. `try-restart` starts no unit that is stopped.
+ * lack a vote too. A restart brings the replica back before that election.
  */
 export async function restartMesosMaster(hosts: HostReach, address: Address): Promise<string | null> {
-  const answer = await runHostScript(
-    hosts,
-    address,
-    'systemctl try-restart --no-block dcos-mesos-master.service',
-    { timeoutMs },
-  );
-  return answer.kind === 'unknown' ? answer.reason : null;
+  const answer = await runHostScript(hosts, address, shellScript(masterLibrary, restart({})), { timeoutMs });
+  if (answer.kind === 'unknown') return answer.reason;
+  return answer.values.get('ended') === 'yes' ? null : `the process on ${address} was not seen to end`;
 }

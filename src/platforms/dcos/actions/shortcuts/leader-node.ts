@@ -9,6 +9,7 @@ import { replicaNodes } from '../../../../clients/mesos.js';
 import { deleteNode } from '../../../../clients/zookeeper/client.js';
 import { type Connection, withConnection } from '../../../../clients/zookeeper/connection.js';
 import { hasCode } from '../../../../clients/zookeeper/error.js';
+import type { Action } from '../../../../engine/contract/action.js';
 import type { StepShortcuts } from '../../../../engine/contract/dependent.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { pause } from '../../../../remote/pause.js';
@@ -18,6 +19,7 @@ import { portLibrary } from '../../../../servers/host/blocked-ports.js';
 import { runHostScript } from '../../../../servers/host/run-script.js';
 import { mesosHealth } from '../../observe/services/mesos-health.js';
 import { masterLibrary } from '../../shell-libraries.js';
+import { restartMesosMaster } from '../mesos-start.js';
 import { becomesTrue, electionLimitMs, type Evidence, type ShortcutPorts } from './shortcut-ports.js';
 
 const awaitEnd = shellFile(new URL('../../shell/shortcuts/await-mesos-end.sh', import.meta.url), [
@@ -28,13 +30,13 @@ const requestLimitMs = 3000;
 const waits = "the next Mesos master leads when the stopped one's session ends, as usual";
 
 /**
- * Call this before the action that stops Mesos on `host`, and call its result when the action is over. The nodes are read
+ * Call this before the action that stops Mesos on its host, and call its result when the action is over. The nodes are read
  * first: each session gets new names, so these nodes can't belong to a master that starts later.
  */
 export async function watchLeaderNode(
   ports: ShortcutPorts,
-  host: Address,
-  { serving: { before, after }, quorum }: Pick<StepShortcuts, 'serving' | 'quorum'>,
+  { kind, address: host }: Action,
+  { serving: { before, after }, quorum, elects }: StepShortcuts,
 ): Promise<() => Promise<Evidence>> {
   const nodes = await through(ports, before[0] ?? host, (connection) =>
     Promise.all([leaderNode(connection), replicaNodes(connection)]),
@@ -44,18 +46,21 @@ export async function watchLeaderNode(
   if (leader?.address !== host) return () => Promise.resolve([]);
   const canVote = async (masters: readonly Address[]): Promise<boolean> =>
     (await votersAmong(ports, masters)).length >= quorum;
+  const others = before.filter((master) => master !== host);
+  const keepsQuorum = canVote(others);
+  const own = replicas.filter(({ address }) => address === host).map(({ path }) => path);
+  // A `restart` can leave Mesos running.
+  if (elects && ['stop', 'switch-list'].includes(kind) && (await keepsQuorum)) {
+    const evidence = await handOver(ports, host, others, [...own, leader.path]);
+    return () => Promise.resolve(evidence);
+  }
   let isOver = false;
   const deleting = (async (): Promise<Evidence> => {
-    const [obstacle, keepsQuorum] = await Promise.all([
-      awaitProcessEnd(ports, host, () => isOver),
-      canVote(before.filter((master) => master !== host)),
-    ]);
+    const obstacle = await awaitProcessEnd(ports, host, () => isOver);
     if (obstacle !== null) return [`${waits}: ${obstacle}`];
-    const evidence: string[] = [];
-    for (const { path } of replicas.filter(({ address }) => address === host))
-      evidence.push(await deleteThrough(ports, after, path));
+    const evidence = await deleteInTurn(ports, after, own);
     const hasQuorum =
-      keepsQuorum ||
+      (await keepsQuorum) ||
       (await becomesTrueInStep(
         () => canVote(after),
         () => isOver,
@@ -72,6 +77,31 @@ export async function watchLeaderNode(
     isOver = true;
     return deleting;
   };
+}
+
+/** While ZooKeeper elects, no Mesos master can take over, but a leader goes on working. So the next one leads before that. */
+async function handOver(
+  ports: ShortcutPorts,
+  host: Address,
+  others: readonly Address[],
+  paths: readonly string[],
+): Promise<Evidence> {
+  const obstacle = await restartMesosMaster(ports, host);
+  if (obstacle !== null) return [`${waits}: ${obstacle}`];
+  return [
+    'restarted the leading Mesos master before the election of ZooKeeper',
+    ...(await deleteInTurn(ports, others, paths)),
+  ];
+}
+
+async function deleteInTurn(
+  ports: ShortcutPorts,
+  members: readonly Address[],
+  paths: readonly string[],
+): Promise<Evidence> {
+  const evidence: string[] = [];
+  for (const path of paths) evidence.push(await deleteThrough(ports, members, path));
+  return evidence;
 }
 
 async function votersAmong(

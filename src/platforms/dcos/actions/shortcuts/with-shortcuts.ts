@@ -14,7 +14,7 @@ import { removeRoutes, setRoutes } from './unreachable-route.js';
 
 export async function withShortcuts(
   hosts: DcosHosts & Omit<ShortcutPorts, 'signal'>,
-  { address }: Action,
+  action: Action,
   { shortcuts, signal }: ActionContext,
   act: () => Promise<Outcome>,
 ): Promise<Outcome> {
@@ -43,7 +43,7 @@ export async function withShortcuts(
   }
   const before = [...evidence, ...(await setRoutes(ports, routes))];
   const endLeaderNode = kinds.includes('leader-node')
-    ? await watchLeaderNode(ports, address, shortcuts)
+    ? await watchLeaderNode(ports, action, shortcuts)
     : null;
   const outcome = await act();
   const [started, removed] = await Promise.all([
