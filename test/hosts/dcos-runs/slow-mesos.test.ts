@@ -74,7 +74,7 @@ describe.skipIf(whyNoHosts() !== null)('no leader waits in vain for its replicas
 
   test('if no znode may be deleted, the run restarts the leader that has asked too early', async () => {
     const lab = await slowLab('2.2.0');
-    const program = join(checkout, 'test/support/dcos-lab/lasting-replicas-program.ts');
+    const program = join(import.meta.dirname, '../../support/dcos-lab/lasting-replicas-program.ts');
     expect(await runInLab(lab.folder, [process.execPath, '--import', 'tsx', program, ...old])).toBe(0);
     const out = await expand(lab, '--no-shortcuts');
     expect(out).toContain('restarting the Mesos master');
