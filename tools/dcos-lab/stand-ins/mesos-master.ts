@@ -10,7 +10,8 @@
 // - A stopped agent stays active until its removal. The original notices the closed connection.
 // - ZooKeeper is read at intervals, not with watches. So a new leader always knows which replicas have left. The original can
 //   learn of its election first, and hang.
-// - It repeats a write that too few replicas have answered, and the first read of a new cluster. The original repeats neither.
+// - It repeats a write that too few replicas have answered, and the first read of a new cluster. The original repeats a read
+//   only if a quorum of replicas says that it does not vote yet.
 //
 // test/hosts/dcos-lab/mesos.test.ts holds it to real Mesos.
 
