@@ -11,13 +11,14 @@ const resultSchema = z.object({
   acknowledged: z.number(),
   lost: z.number(),
   longestGapMs: z.number(),
+  lastWriteFailure: z.string().nullable(),
   agentsBefore: z.array(z.string()),
   agentsAfter: z.array(z.string()),
 });
 
 /**
- * Writes to the registry while `job` runs. Fails unless the last leader has each acknowledged write, and each agent is active
- * with its old id. `masters` are the old and the new ones.
+ * Writes to the registry while `job` runs. Fails unless the last leader has each acknowledged write and accepts a new one,
+ * and each agent is active with its old id. `masters` are the old and the new ones.
  */
 export async function keepingRegistry<Result>(
   lab: HostsLab,
@@ -34,11 +35,13 @@ export async function keepingRegistry<Result>(
   if (writer.child.exitCode === null) process.kill(innerProcess(writer), 'SIGUSR2');
   const { status, out, err } = await writer.end;
   expect(status, err).toBe(0);
-  const { acknowledged, lost, longestGapMs, agentsBefore, agentsAfter } = resultSchema.parse(JSON.parse(out));
+  const { acknowledged, lost, longestGapMs, agentsBefore, agentsAfter, lastWriteFailure } =
+    resultSchema.parse(JSON.parse(out));
   process.stdout.write(`registry: ${acknowledged} writes, ${lost} lost, longest gap ${longestGapMs} ms\n`);
   expect(lost).toBe(0);
   expect(acknowledged).toBeGreaterThan(5);
   expect(agentsBefore).toHaveLength(agents.length);
   expect(agentsAfter).toEqual(agentsBefore);
+  expect(lastWriteFailure).toBeNull();
   return result;
 }

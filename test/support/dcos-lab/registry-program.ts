@@ -3,7 +3,7 @@
 
 import { once } from 'node:events';
 import { activeAgents, waitUntilComplete } from '../../../tools/bench/dcos/ask-masters.js';
-import { countLostRoles, startRegistryWriter } from '../../../tools/bench/dcos/registry-writer.js';
+import { countLostRoles, startRegistryWriter, writeRole } from '../../../tools/bench/dcos/registry-writer.js';
 
 const [list = '', agentCount = ''] = process.argv.slice(2);
 const masters = list.split(',');
@@ -16,9 +16,21 @@ await told;
 const writes = await writer.stop();
 const lost = await countLostRoles(writes, masters);
 const agentsAfter = await allAgents();
+// After a write without a quorum, a leader can answer `GET_HEALTH` and yet refuse all further writes.
+const lastWriteFailure = await waitUntilComplete(
+  async () => ((await writeRole(masters)) === null ? 'the leader accepts no write after the job' : null),
+  20_000,
+);
 const { roles, longestGapMs } = writes;
 process.stdout.write(
-  JSON.stringify({ acknowledged: roles.length, lost, longestGapMs, agentsBefore, agentsAfter }),
+  JSON.stringify({
+    acknowledged: roles.length,
+    lost,
+    longestGapMs,
+    agentsBefore,
+    agentsAfter,
+    lastWriteFailure,
+  }),
 );
 
 async function allAgents(): Promise<readonly string[]> {

@@ -29,16 +29,22 @@ export function startRegistryWriter(masters: readonly Address[]): {
   };
 }
 
+/** One write. Returns its role, or null if no leader has acknowledged it. */
+export async function writeRole(masters: readonly Address[]): Promise<string | null> {
+  const role = `write-${Date.now()}`;
+  const leader = await workingMesosLeader(masters);
+  if (leader === null) return null;
+  return (await askMesos(leader, 'PUT', '/weights', [{ role, weight: 2 }])) === null ? null : role;
+}
+
 async function writeUntil(stop: AbortSignal, masters: readonly Address[]): Promise<RegistryWrites> {
   const roles: string[] = [];
   let lastMs = Date.now();
   let longestGapMs = 0;
   while (!stop.aborted) {
-    const role = `write-${Date.now()}`;
-    const leader = await workingMesosLeader(masters);
-    const answer = leader === null ? null : await askMesos(leader, 'PUT', '/weights', [{ role, weight: 2 }]);
+    const role = await writeRole(masters);
     longestGapMs = Math.max(longestGapMs, Date.now() - lastMs);
-    if (answer !== null) {
+    if (role !== null) {
       roles.push(role);
       lastMs = Date.now();
     }
