@@ -29,6 +29,8 @@ export interface MesosMasterReading {
   readonly elected: boolean;
   /** Whether it has read the registry from a quorum of replicas. An elected master can't work before that. */
   readonly hasRegistry: boolean;
+  /** Whether its writes to the registry hang or fail. The metrics do not show that. Absent: its log was not asked. */
+  readonly cannotWrite?: boolean;
   readonly registrar: MesosLog;
   /** Null where there is no overlay network. */
   readonly overlay: MesosLog | null;
@@ -54,20 +56,25 @@ export async function queryMesosMaster(
   return { kind: 'answered', value: { ...leadershipIn(metrics), registrar, overlay } };
 }
 
-type Leadership = Pick<MesosMasterReading, 'elected' | 'hasRegistry'>;
+type Leadership = Pick<MesosMasterReading, 'elected' | 'hasRegistry' | 'cannotWrite'>;
 
 export function leadershipIn(metrics: Readonly<Record<string, number>>): Leadership {
   return { elected: metrics[mesosMetrics.elected] === 1, hasRegistry: mesosMetrics.registry in metrics };
 }
 
 /**
- * `stuck`: elected, but without its registry. Such a master does no work, and its `/slaves` lists no agent. It asks the replicas
- * only once, as soon as ZooKeeper names a quorum of them (`ImplicitPromiseProcess` in src/log/consensus.cpp). Stopped and empty
- * replicas count for that quorum, but do not vote. With too few votes, the master ends after 60 s.
+ * `stuck`: elected, but it lacks its registry, or can't write to it. Without the registry, a master does no work, and its
+ * `/slaves` lists no agent. It asks the replicas only once, as soon as ZooKeeper names a quorum of them
+ * (`ImplicitPromiseProcess` in src/log/consensus.cpp). Stopped and empty replicas count for that quorum, but do not vote.
+ * With too few votes, the master ends after 60 s.
  */
-export function mesosRole({ elected, hasRegistry }: Leadership): 'leads' | 'stuck' | 'standby' {
+export function mesosRole({
+  elected,
+  hasRegistry,
+  cannotWrite = false,
+}: Leadership): 'leads' | 'stuck' | 'standby' {
   if (!elected) return 'standby';
-  return hasRegistry ? 'leads' : 'stuck';
+  return hasRegistry && !cannotWrite ? 'leads' : 'stuck';
 }
 
 export const stuckWords = 'is elected, but has not read its registry';

@@ -30,6 +30,8 @@ export interface Expectation {
   readonly startedEmpty?: readonly Address[];
   /** Set if the step after this gate causes an election. */
   readonly elects?: true;
+  /** Set if the stage has no further step. */
+  readonly endsStage?: true;
   /** The host of the present step, or null between steps. Its server may be silent while it starts. */
   readonly host: Address | null;
 }

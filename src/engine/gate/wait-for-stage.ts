@@ -61,6 +61,7 @@ function couldElect(stageState: StageState): boolean {
 }
 
 interface StageWait extends GateWait {
+  readonly endsStage?: boolean;
   /** After so many ms without a leader, the gate no longer expects one. Default: it does until its limit. */
   readonly leaderlessMs?: number | undefined;
 }
@@ -124,6 +125,7 @@ export function waitForStage(
       ...seeds,
       startedEmpty,
       ...(wait.elects === true ? { elects: true } : {}),
+      ...(wait.endsStage === true ? { endsStage: true } : {}),
       unlistedObservers: [...unlistedObservers, ...followingSeeds(stageState), ...idle],
     };
   };

@@ -142,7 +142,7 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   'mesos-restart': {
     level: 'warning',
     message: ({ host }) =>
-      `restarting the Mesos master on ${host}: it is elected, but has not read its registry, although a quorum can vote`,
+      `restarting the Mesos master on ${host}: it is elected, but can't use its registry, although a quorum can vote`,
   },
   'members-given-up': {
     level: 'warning',

@@ -158,6 +158,7 @@ function waitAtGate(
     heldEpoch: endsRun ? null : memory.stableEpoch,
     owedEpoch: memory.owedEpoch,
     elects: (next?.elections ?? 0) > 0,
+    endsStage: next === undefined,
     stuckMs: stuckLimitMs(run, stage, memory),
     leaderlessMs: leaderlessBefore(run, stageState, next),
   });

@@ -1,5 +1,5 @@
-// Restarts a leader of the dependent service that a step has left unable to work. It does no work meanwhile, and keeps its
-// files. So a wrong diagnosis costs one more election of that service, and nothing else.
+// Restarts a leader of the dependent service that a step has left unable to work. It keeps its files, so a
+// wrong diagnosis costs one more election of that service, and nothing else.
 
 import type { Address } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';

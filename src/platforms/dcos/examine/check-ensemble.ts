@@ -14,6 +14,7 @@ import { connectorOver } from '../../../servers/connections/cluster-connector.js
 import { plainAccess } from '../../../clients/zookeeper/access.js';
 import type { Connector } from '../../../clients/connector.js';
 import { clientPort } from '../master-ports.js';
+import { withLastWrite } from '../observe/services/mesos-writes.js';
 
 /** Exhibitor asks its peers one after the other, and waits 13 s for a silent one. */
 const exhibitorMs = 20_000;
@@ -54,7 +55,13 @@ export async function checkEnsemble(preflight: Preflight): Promise<CheckResult> 
           ? queryMesosMaster(address, version, { timeoutMs, signal, ask })
           : ({ kind: 'silent', reason: trouble.reason } as const),
       ]);
-      return { address, status, configuration, service, mesos };
+      return {
+        address,
+        status,
+        configuration,
+        service,
+        mesos: await withLastWrite({ transport, signal }, address, mesos),
+      };
     });
   let answers = await read();
   if (disagrees(answers)) {

@@ -18,6 +18,7 @@ const callers = new Set([
   'platforms/zookeeper/discover/earlier-facts',
   // They use the exit status of their own scripts, and pass on or compare one value.
   'platforms/dcos/actions/mesos-start',
+  'platforms/dcos/observe/services/mesos-writes',
   'platforms/dcos/observe/services/read-services',
   'platforms/dcos/actions/shortcuts/early-start',
   'platforms/dcos/actions/shortcuts/leader-node',

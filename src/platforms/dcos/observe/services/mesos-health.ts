@@ -48,13 +48,16 @@ export function mesosHealth(answers: MesosAnswers): MesosHealth {
 function electionOf(masters: readonly (MesosMasterReading & { readonly host: Address })[]): MesosElection {
   const elected = masters.flatMap((reading) => {
     const kind = mesosRole(reading);
-    return kind === 'standby' ? [] : [{ kind, master: reading.host }];
+    const fault = reading.hasRegistry ? "is elected, but can't write to its registry" : stuckWords;
+    const seen = `the Mesos master on ${reading.host} ${kind === 'leads' ? 'leads' : fault}`;
+    return kind === 'standby' ? [] : [{ kind, master: reading.host, seen }];
   });
   const [one] = elected;
   if (one === undefined) return { kind: 'none', seen: 'no Mesos master is elected' };
   const names = elected.map(({ master }) => master).join(', ');
-  if (elected.length > 1) return { kind: 'several', seen: `several Mesos masters are elected: ${names}` };
-  return { ...one, seen: `the Mesos master on ${names} ${one.kind === 'leads' ? 'leads' : stuckWords}` };
+  return elected.length === 1
+    ? one
+    : { kind: 'several', seen: `several Mesos masters are elected: ${names}` };
 }
 
 /** A clause that names Mesos. */
@@ -68,6 +71,6 @@ export function mesosLogRemedy(where: string): string {
 
 export function electionRemedy(election: MesosElection): string {
   return election.kind === 'stuck'
-    ? `if that lasts although a quorum of replicas has recovered, run \`systemctl restart dcos-mesos-master\` on ${election.master}: a new leader asks them only once`
+    ? `if that lasts although a quorum of replicas has recovered, run \`systemctl restart dcos-mesos-master\` on ${election.master}: a leader asks them only once`
     : 'an election takes up to 15 s. If that lasts, read `journalctl -u dcos-mesos-master` on the masters';
 }

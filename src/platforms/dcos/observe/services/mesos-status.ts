@@ -67,7 +67,7 @@ function findingOfMaster(fault: MesosFault): MesosFinding {
 
 /** A cell of the table. `recovered`: this master's replicas of the registrar's and the overlay's log are complete. */
 export function mesosCell(reading: MesosMasterReading): string {
-  const role = { leads: 'elected, ', stuck: 'elected, no registry, ', standby: '' }[mesosRole(reading)];
+  const role = { leads: 'elected, ', stuck: 'elected, stuck, ', standby: '' }[mesosRole(reading)];
   const isRecovered = reading.registrar.recovered && reading.overlay?.recovered !== false;
   return `${role}${isRecovered ? 'recovered' : 'not recovered'}`;
 }

@@ -19,6 +19,7 @@ import type { MesosMasters } from './mesos-leader.js';
 import { connectorOver } from '../../../../servers/connections/cluster-connector.js';
 import { clientPort } from '../../master-ports.js';
 import { conditionOf } from '../../../../model/member-condition.js';
+import { withLastWrite } from './mesos-writes.js';
 
 /** Exhibitor's status is slow: it asks its peers one after the other. */
 const timeoutMs = 9000;
@@ -45,7 +46,11 @@ export async function readMasterServices(
         ? { kind: 'unreadable' as const, reason: `exhibitor.passwordFile: ${login}` }
         : loadedList(address, { ...options, login, ask: exhibitorClient(hosts, address) }),
     ),
-    byAddress(running, (address) => mesos.read(address, through, timeoutMs, signal)),
+    byAddress(running, async (address) => {
+      const answer = await mesos.read(address, through, timeoutMs, signal);
+      // Until then, a later step usually restarts the leader anyway.
+      return expectation.endsStage === true ? withLastWrite(hosts, address, answer, 'gate') : answer;
+    }),
     version.ensembleSize
       ? null
       : mesosReplicas(serving, clientPort, { ...options, connector: connectorOver(hosts.transport) }),

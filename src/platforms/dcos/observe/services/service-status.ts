@@ -12,6 +12,7 @@ import { clusterVersion } from '../../versions.js';
 import { exhibitorClient, exhibitorLogin } from './exhibitor-access.js';
 import { type MesosAccess, mesosAccess } from './mesos-access.js';
 import { mesosCell, mesosStatus } from './mesos-status.js';
+import { withLastWrite } from './mesos-writes.js';
 
 /** `succession status` waits no longer for a silent host. */
 const timeoutMs = 4000;
@@ -43,7 +44,11 @@ export async function serviceStatus(
           }),
           queryMesosMaster(address, clusterVersion(cluster), { ...options, signal: signalFor(address) }),
         ]);
-        return { address, exhibitor, mesos };
+        return {
+          address,
+          exhibitor,
+          mesos: await withLastWrite({ ...hosts, signal: signalFor(address) }, address, mesos),
+        };
       }),
     ),
     registrations(hosts, access, signalFor),
