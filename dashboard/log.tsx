@@ -78,6 +78,7 @@ function recordEvidence(record: JournalRecord): readonly string[] {
     case 'task-acted':
     case 'reseed':
     case 'disk-kept':
+    case 'mesos-restart':
     case 'stage-done':
     case 'seeds-given-up':
     case 'members-given-up':
