@@ -21,7 +21,7 @@ const requestSchema = z.strictObject({
   cluster: lineSchema.optional(),
   /** `genconf/config.yaml` of DC/OS, to compare its master list with the members. Without other members, it names them. */
   configuration: inputSchema.optional(),
-  /** DC/OS: plan without shortcuts, and also return a checklist. The value is the variant, unless a cluster file says it. */
+  /** DC/OS: also return a checklist. The value is the variant, unless a cluster file says it. */
   byHand: z.enum(['open', 'enterprise']).optional(),
 });
 
@@ -51,8 +51,7 @@ export function plan(options: PlanOptions, operator: Operator = {}): Promise<Pla
           ).addresses.join()
         : request.current;
     const { byHand } = request;
-    const shortcuts = request.shortcuts && byHand === undefined;
-    const change = { ...request, current, platform: platformFor(request), shortcuts };
+    const change = { ...request, current, platform: platformFor(request) };
     const writeChecklist =
       byHand &&
       (await import('./planning/by-hand.js')).checklistWriter(change, byHand, named?.cluster ?? null);

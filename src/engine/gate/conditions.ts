@@ -100,7 +100,7 @@ const labels = {
   writes: 'writes',
   'few-in-flight': 'few requests in flight',
 } as const;
-type GateConditionCode = keyof typeof labels;
+export type GateConditionCode = keyof typeof labels;
 
 function condition(code: GateConditionCode, state: 'pass' | 'wait', found: string): Condition {
   return { code, label: labels[code], state, seen: found, failureCode: null, about: [] };

@@ -107,7 +107,10 @@ export const memberFields = {
 export type ChangeFields = z.input<z.ZodObject<typeof changeFields>>;
 
 /** A change with its defaults, on a known platform. */
-export type ChangeRequest = z.output<z.ZodObject<typeof changeFields & typeof memberFields>>;
+export type ChangeRequest = z.output<z.ZodObject<typeof changeFields & typeof memberFields>> & {
+  /** The variant of DC/OS, if a person takes the steps. */
+  readonly byHand?: 'open' | 'enterprise' | undefined;
+};
 
 /** The fields that name single changes. */
 export const editFields = [

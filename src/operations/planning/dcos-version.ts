@@ -2,7 +2,7 @@
 
 import type { PlanRequest } from '../../planner/request.js';
 import { serviceFindings } from '../../platforms/dcos/observe/services/service-findings.js';
-import { shortcutsOfUnknownCluster } from '../../platforms/dcos/actions/shortcuts/allowed.js';
+import { allowedShortcuts, shortcutsOfUnknownCluster } from '../../platforms/dcos/actions/shortcuts/allowed.js';
 import { type DcosVersion, dcosVersion } from '../../platforms/dcos/versions.js';
 import { badInput } from '../problem.js';
 import type { ChangeRequest } from './change-request.js';
@@ -36,8 +36,10 @@ export function namedDcos({
 /** What a plan without a cluster file assumes of the platform. */
 export function assumedDependent({
   platform,
-}: Pick<ChangeRequest, 'platform'>): Pick<PlanRequest, 'stageFindings' | 'shortcuts'> {
-  return platform === 'dcos' ? { stageFindings: serviceFindings, shortcuts: shortcutsOfUnknownCluster } : {};
+  byHand,
+}: Pick<ChangeRequest, 'platform' | 'byHand'>): Pick<PlanRequest, 'stageFindings' | 'shortcuts'> {
+  const shortcuts = byHand === undefined ? shortcutsOfUnknownCluster : allowedShortcuts({ variant: byHand });
+  return platform === 'dcos' ? { stageFindings: serviceFindings, shortcuts } : {};
 }
 
 /**

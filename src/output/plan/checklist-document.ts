@@ -2,9 +2,11 @@
 
 import { familyOf } from '../../model/family.js';
 import { invariant } from '../../model/invariant.js';
+import { formatList } from '../../model/wording.js';
 import { handoverRules } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
-import { expectedTimes } from '../../planner/timeline/timeline.js';
+import { traitsOf } from '../../planner/platform-traits.js';
+import { timelineOf } from '../../planner/timeline/timeline.js';
 import type { Checklist, ChecklistItem, Note } from '../../platforms/contract/checklist.js';
 import {
   type Block,
@@ -14,7 +16,7 @@ import {
   paragraph,
   section,
   span,
-  verbatim,
+  spansOf,
 } from '../text/document.js';
 import { assumedLeaderSentences } from './assumed-leader.js';
 import { stageTable } from './stage-table.js';
@@ -41,7 +43,7 @@ export function checklistDocument(plan: Plan, { assumptions, items }: Checklist)
         ...warnings.map(({ message, remedy }) => `Warning: ${message} ${remedy}`),
       ]),
     ],
-    sections: items.flatMap((item) => section(item.title, ...itemBlocks(item))),
+    sections: [...new Set(items.map(headingOf))].flatMap((heading) => section(heading, ...items.filter((item) => headingOf(item) === heading).flatMap(itemBlocks))),
   };
 }
 
@@ -58,28 +60,57 @@ function byHand<Way extends Pick<Plan, 'expected'>>(way: Way): Way {
   return { ...way, expected: { ...way.expected, ...way.expected.ifStartRefused } };
 }
 
-/** By hand, nobody asks Exhibitor to start ZooKeeper at once, and nobody spares the leader of Mesos. */
+/**
+ * By hand, nobody asks Exhibitor to start ZooKeeper at once. And nobody spares the leader of Mesos: the master that has run
+ * longest leads, so each stop can hit it.
+ */
 function timeSentence(plan: Plan): string {
   const family = familyOf(plan.zookeeper);
-  invariant(family !== undefined, `a plan has a known version: ${plan.zookeeper}`);
-  const times = expectedTimes(plan.stages, { ...plan, shortcuts: undefined, family, measured: undefined });
-  const { unavailableMs, withoutMesosLeaderMs = 0 } = times.ifStartRefused ?? times;
-  return `If you type without delay, expect about ${gapTime(unavailableMs)} without writes, and ${gapTime(withoutMesosLeaderMs)} without a leading Mesos master.`;
+  const mesos = traitsOf(plan.platform).supervised?.dependent;
+  invariant(family !== undefined && mesos !== undefined, `a plan for DC/OS has a known version: ${plan.zookeeper}`);
+  const failoverMs = plan.shortcuts?.includes('leader-node') === true ? mesos.quickFailoverMs : mesos.failoverMs;
+  let [withoutWrites, withoutMesos] = [0, 0];
+  for (const { step, withoutWritesMs, dependent } of timelineOf(plan.stages, { ...plan, family, measured: undefined }, 'refused')) {
+    withoutWrites += withoutWritesMs;
+    withoutMesos += dependent?.ms ?? (['stop', 'update', 'restart'].includes(step.kind) ? failoverMs : 0);
+  }
+  return `If you type without delay, expect about ${gapTime(withoutWrites)} without writes, and ${gapTime(withoutMesos)} without a leading Mesos master.`;
 }
 
-function itemBlocks({ notes, paste, commands, checks }: ChecklistItem): readonly Block[] {
-  return [
+function headingOf(item: ChecklistItem): string {
+  return item.section ?? item.title;
+}
+
+function itemBlocks(item: ChecklistItem): readonly Block[] {
+  const { title, notes, paste, planAgain, wayBack = [] } = item;
+  const blocks = [
     ...notes.map((note) => paragraph(inline(note))),
-    ...(paste.length === 0 ? [] : [verbatim(paste)]),
-    ...commands.flatMap(({ on, lines }) => [paragraph(span('strong', `Run on ${on}:`)), verbatim(lines)]),
-    ...checks.flatMap(({ on, lines, expected, otherwise }) => [
-      paragraph(span('strong', `Check on ${on}:`)),
-      verbatim(lines),
-      paragraph('It must print:'),
-      verbatim(expected),
-      paragraph(`Otherwise: ${otherwise}`),
-    ]),
+    ...(paste.length === 0 ? [] : [toType(paste)]),
+    ...[item, ...wayBack].flatMap(typedBlocks),
+    ...(planAgain === undefined ? [] : [paragraph('If another master leads, plan again:'), toType([planAgain])]),
   ];
+  const [first, ...rest] = blocks;
+  if (item.section === undefined || first?.kind !== 'paragraph') return blocks;
+  return [paragraph([span('strong', `${title}:`), ' ', ...spansOf(first.text)]), ...rest];
+}
+
+/** A check continues the line of a step on the same host. Hosts with the same lines share them. */
+function typedBlocks({ commands, checks }: Pick<ChecklistItem, 'commands' | 'checks'>): readonly Block[] {
+  const groups: { readonly places: string[]; readonly namesHost: boolean; text: string }[] = [];
+  for (const { on, lines, namesHost = false } of [...commands, ...checks]) {
+    const [last, text] = [groups.at(-1), lines.join('\n')];
+    if (last?.namesHost === true && last.places.includes(on)) last.text += ` && ${text}`;
+    else if (last?.text === text) last.places.push(on);
+    else groups.push({ places: [on], namesHost, text });
+  }
+  return groups.flatMap(({ places, namesHost, text }) => [
+    ...(namesHost ? [] : [paragraph(`On ${formatList(places)}:`)]),
+    toType(text.split('\n')),
+  ]);
+}
+
+function toType(lines: readonly string[]): Block {
+  return { kind: 'code', lines, isIndented: true };
 }
 
 function inline(note: Note): Inline {

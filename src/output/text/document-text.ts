@@ -97,7 +97,7 @@ function blockLines(block: Block, indent: string, palette: Palette, columns: num
         return wrapped(inlineText(text, palette), ' '.repeat(number.length), palette.dim(number), columns);
       });
     case 'code':
-      return block.lines.map((line) => `${indent}${line}`);
+      return block.lines.map((line) => `${indent}${block.isIndented === true ? '    ' : ''}${line}`);
     case 'details':
       return blocksLines(block.blocks, `${indent}  `, palette, columns);
     case 'facts':

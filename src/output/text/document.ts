@@ -42,7 +42,8 @@ export type Block =
   | { readonly kind: 'facts'; readonly facts: readonly Fact[] }
   | { readonly kind: 'paragraph'; readonly text: Inline }
   | { readonly kind: 'list' | 'numbered'; readonly items: readonly Item[] }
-  | { readonly kind: 'code'; readonly lines: readonly string[] }
+  /** `isIndented`: on a terminal, the lines stand out from the sentences between them. */
+  | { readonly kind: 'code'; readonly lines: readonly string[]; readonly isIndented?: true }
   | { readonly kind: 'details'; readonly title: string; readonly blocks: readonly Block[] }
   | TableBlock;
 

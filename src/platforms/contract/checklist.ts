@@ -5,9 +5,11 @@ export interface Typed {
   /** Where to type them: an address, or words such as `each agent`. */
   readonly on: string;
   readonly lines: readonly string[];
+  /** The lines begin with their host, and refuse to run on another one. */
+  readonly namesHost?: true;
 }
 
-/** A command that changes nothing, and can be repeated until it prints `expected`. */
+/** A command that does not change the cluster, and can be repeated until it prints `expected`. */
 export interface HandCheck extends Typed {
   readonly expected: readonly string[];
   /** What to do if it does not. */
@@ -25,6 +27,12 @@ export interface ChecklistItem {
   readonly paste: readonly string[];
   readonly commands: readonly Typed[];
   readonly checks: readonly HandCheck[];
+  /** The heading that it shares with its neighbours. Absent: `title` is its heading. */
+  readonly section?: string;
+  /** The command for a new checklist, if a check finds another leader. */
+  readonly planAgain?: string;
+  /** The steps that undo a stage. They are no part of the change. */
+  readonly wayBack?: readonly Pick<ChecklistItem, 'commands' | 'checks'>[];
 }
 
 export interface Checklist {

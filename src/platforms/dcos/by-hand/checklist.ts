@@ -2,75 +2,65 @@
 
 import { missingFrom } from '../../../model/change.js';
 import { compact } from '../../../model/compact.js';
-import { type Address, addressesIn, sameEnsemble } from '../../../model/ensemble.js';
+import { type Address, addressesIn, describeEnsemble, type Ensemble, sameEnsemble } from '../../../model/ensemble.js';
 import { at, invariant } from '../../../model/invariant.js';
-import { isByRestart, type RestartStepKind, type ServerState } from '../../../model/stage.js';
 import { formatList } from '../../../model/wording.js';
 import { handoverOf, lastingConnectionString } from '../../../planner/client-impact.js';
 import type { Plan, Stage } from '../../../planner/plan.js';
-import { playSteps, predict } from '../../../planner/predict/predict.js';
-import type { StageState } from '../../../planner/stage-state.js';
-import { type DependentStep, dependentSteps } from '../../../planner/timeline/dependents.js';
-import { prepareStages } from '../../../planner/verify/verify-plan.js';
+import { predict } from '../../../planner/predict/predict.js';
+import { prepareStages, type StageTask } from '../../../planner/verify/verify-plan.js';
 import { stageChange } from '../../../planner/wording.js';
 import { quote } from '../../../remote/quote.js';
-import {
-  type Checklist,
-  type ChecklistItem,
-  checklistItem,
-  type HandCheck,
-} from '../../contract/checklist.js';
+import { type Checklist, type ChecklistItem, checklistItem } from '../../contract/checklist.js';
 import type { DcosCluster } from '../cluster-file.js';
+import { hasAuthority, hasSharedSecret } from '../tasks/certificates/identity.js';
 import { cockroachCommand, etcdStatusCommand, manualLeave } from '../tasks/databases/remedies.js';
 import { storesOf } from '../tasks/databases/stores.js';
-import { clusterVersion } from '../versions.js';
-import {
-  downloadCheck,
-  emptyCheck,
-  fencedCheck,
-  leaderCheck,
-  listCheck,
-  mesosCheck,
-  rolesCheck,
-  stoppedCheck,
-} from './hand-checks.js';
+import { handFunctions } from './hand-functions.js';
+import { forwardSteps, type HandStep, isServing, isVoting } from './hand-steps.js';
+import { planAgainCommand } from './plan-again.js';
+import { checkCall, guardedLine, okCheck, stepCommands } from './step-commands.js';
+import { type StepsBack, stepsBack } from './steps-back.js';
 
 /** What the commands depend on. `bootstrap` is null without a cluster file. */
 export interface DcosSite extends Pick<DcosCluster, 'dcos'> {
   readonly bootstrap: DcosCluster['bootstrap'] | null;
 }
 
-/** `plan` changes members, and was made without shortcuts. */
+interface HandStage extends StageTask {
+  readonly steps: readonly HandStep[];
+  readonly back: StepsBack | null;
+}
+
+/** `plan` changes members, and does not have the shortcut `unreachable-route`. */
 export function dcosChecklist(site: DcosSite, plan: Plan): Checklist {
-  const starts = prepareStages(plan).map((prepared) => {
+  const stages = prepareStages(plan).map((prepared): HandStage => {
     invariant(prepared.kind === 'task', 'each stage of a plan that was just made can be played');
-    return prepared.task.stageState;
+    const { task } = prepared;
+    return { ...task, steps: forwardSteps(plan, task.stage, task.stageState), back: stepsBack(plan, task) };
   });
-  const steps = dependentSteps(plan.stages, plan);
-  const stepsOf = (stage: Stage): readonly DependentStep[] => steps.filter((now) => now.stage === stage);
   // With two lost masters, the services wait from the first stage into the second. So does the work that needs them.
-  const settled = plan.stages.filter(
-    (stage) => stage === plan.stages.at(-1) || stepsOf(stage).slice(-1).every(runsEverywhere),
-  );
-  const items = plan.stages.flatMap((stage, index) => [
-    ...preparationItems(plan, stage),
-    startItem(plan, stage, at(starts, index)),
-    configurationItem(site, stage),
-    ...stepsOf(stage).flatMap((now) => [...reinstallItems(now), stepItem(site, now, at(starts, index))]),
-    ...(settled.includes(stage)
-      ? itemsAfter(site, { ...stage, from: settled[settled.indexOf(stage) - 1]?.ensemble ?? plan.from })
-      : []),
-  ]);
-  return { assumptions: assumptionsOf(site), items: [...items, ...dnsItems(plan)] };
-}
-
-function runsEverywhere({ step, running }: DependentStep): boolean {
-  return step.serving.every((address) => running.includes(address));
-}
-
-/** `from`: the masters that the databases and the agents know. */
-function itemsAfter(site: DcosSite, stage: Stage): readonly ChecklistItem[] {
-  return [...databaseItems(site, stage), ...agentItems(site, stage)];
+  const settled = stages.filter((one) => one === stages.at(-1) || one.steps.at(-1)?.after.filter(isServing).every(isVoting));
+  const items = stages.flatMap((one) => {
+    const { stage, steps, back } = one;
+    const sinceSettled = plan.stages.slice(settled[settled.indexOf(one) - 1]?.stage.number ?? 0, stage.number);
+    const parts = [
+      ...preparationItems(site, plan, stage),
+      configurationItem(site, stage),
+      startItem(site, plan, one),
+      ...steps.flatMap((step, index) => [...reinstallItems(stage, step), stepItem(site, stage, step, index)]),
+      ...(settled.includes(one)
+        ? itemsAfter(site, { ...stage, from: at(sinceSettled, 0).from, fresh: sinceSettled.flatMap(({ fresh }) => fresh) })
+        : []),
+      wayBackItem(stage, back),
+    ];
+    return parts.map((item) => ({ ...item, section: `Stage ${stage.number}: ${stageChange(stage)}` }));
+  });
+  const allSteps = stages.flatMap(({ steps, back }) => [...steps, ...(back?.steps ?? [])]);
+  return {
+    assumptions: assumptionsOf(site),
+    items: [functionsItem(site, allSteps), rulesItem, ...items, ...dnsItems(plan)],
+  };
 }
 
 function assumptionsOf({ dcos: { version, variant, security }, bootstrap }: DcosSite): readonly string[] {
@@ -85,13 +75,29 @@ function assumptionsOf({ dcos: { version, variant, security }, bootstrap }: Dcos
         ]
       : []),
     ...(variant === 'enterprise' && (bootstrap === null || security === 'strict')
-      ? ['Under strict security, the check of Mesos needs https and your token.']
+      ? ['Under strict security, set TOKEN to your login token in each shell. With security disabled, leave out the check of the certificates.']
       : []),
   ];
 }
 
+function functionsItem(site: DcosSite, steps: readonly HandStep[]): ChecklistItem {
+  return checklistItem('Functions', {
+    notes: ['Paste them into each bash that you open. That changes nothing yet.'],
+    commands: [{ on: 'each master and agent', lines: handFunctions(site, steps) }],
+  });
+}
+
+const rulesItem = checklistItem('How to follow the stages', {
+  notes: [
+    'Run one line at a time, on the host that it names. Go on only if its output ends with OK. A check waits up to 5 minutes. After STOP, correct the cause, and repeat the line from the function that stopped.',
+    'A check has one word for each master, the joining ones last. "old" or "new" is its server list. With "-zk" its Mesos needs a later step, and with "-waits" its ZooKeeper too. "down" and "off" do not run.',
+    'To go back, run the generator with the former master_list, and set URL on each master. Then run the "undo" lines from the top, without those of steps that have not acted. After the last step that can be undone, repair what fails and finish the stage. Then plan the opposite change.',
+    'The update of an agent ends the tasks of frameworks that do not checkpoint. The runbook suggests a pause of 15 minutes before the agents, and of an hour after them.',
+  ],
+});
+
 /** What takes time or can fail is done while all masters serve. */
-function preparationItems(plan: Plan, stage: Stage): readonly ChecklistItem[] {
+function preparationItems(site: DcosSite, plan: Plan, stage: Stage): readonly ChecklistItem[] {
   const { from, to, gone, stages } = plan;
   const isFirst = stage === stages[0];
   const earlier = stages.slice(0, stages.indexOf(stage));
@@ -112,7 +118,28 @@ function preparationItems(plan: Plan, stage: Stage): readonly ChecklistItem[] {
       `No master of the start serves from step ${handover.lastStep.id} on. Go on only when DNS names, load balancers and clients know the new masters. This connection string is valid until the end: ${lastingConnectionString(plan)}`,
   ]);
   if (notes.length === 0) return [];
-  return [checklistItem(`Prepare stage ${stage.number}`, { notes, checks: empty.map(emptyCheck) })];
+  const checks = empty.map((host) => okCheck(host, 'is_empty'));
+  return [checklistItem(`Prepare stage ${stage.number}`, { notes, checks }), ...(isFirst ? auditItems(site, plan) : [])];
+}
+
+function auditItems(site: DcosSite, { from, to, down }: Plan): readonly ChecklistItem[] {
+  const leaving = missingFrom(to, from);
+  const pattern = quote(leaving.join('|'));
+  const living = addressesIn(from).filter((host) => !down.includes(host));
+  const staying = living.filter((host) => !leaving.includes(host));
+  // The health checks count the replicas of the database, so they fail while a master is missing.
+  const canPass = down.length === 0 || !storesOf(site).cockroach;
+  return compact([
+    canPass && checklistItem('Health checks', { checks: living.map((host) => okCheck(host, 'healthy')) }),
+    leaving.length > 0 &&
+      checklistItem('Hard-coded addresses', {
+        notes: ['Also search outside the cluster.'],
+        checks: [
+          okCheck(at(living, 0), `not_in_apps ${pattern}`),
+          ...[...staying, 'each agent'].map((on) => okCheck(on, `not_in_files ${pattern}`)),
+        ],
+      }),
+  ]);
 }
 
 function reinstallNote(hosts: readonly Address[]): string {
@@ -120,31 +147,27 @@ function reinstallNote(hosts: readonly Address[]): string {
 }
 
 /** The order of a stage is proved from this state, and for this leader. */
-function startItem({ to }: Plan, { number }: Stage, start: StageState): ChecklistItem {
-  const { serving, leader } = predict(start);
-  invariant(leader !== null, `the ensemble serves before stage ${number}`);
-  return checklistItem(`Before stage ${number}`, {
-    checks: [
-      rolesCheck(leader, { hosts: addressesIn(start.from), running: runningIn(start.servers), serving }),
-      leaderCheck(leader, start.from, to),
-      listCheck(leader, start.from),
-    ],
+function startItem(site: DcosSite, plan: Plan, { stage, stageState, steps }: HandStage): ChecklistItem {
+  const { leader } = predict(stageState);
+  invariant(leader !== null, `the ensemble serves before stage ${stage.number}`);
+  const command = planAgainCommand(site, plan, stage);
+  const check = okCheck(leader, checkCall(at(steps, 0).before), `leads ${leader}`);
+  return checklistItem(`Before stage ${stage.number}`, {
+    checks: [{ ...check, otherwise: `${check.otherwise} If another master leads: ${command}` }],
+    planAgain: command,
   });
 }
 
-function configurationItem({ dcos, bootstrap }: DcosSite, stage: Stage): ChecklistItem {
+function masterList(ensemble: Ensemble): string {
+  return `master_list: [${addressesIn(ensemble).join(', ')}]`;
+}
+
+function configurationItem({ dcos, bootstrap }: DcosSite, { number, from, ensemble }: Stage): ChecklistItem {
   const generator = bootstrap?.generator ?? `dcos_generate_config${dcos.variant === 'open' ? '' : '.ee'}.sh`;
   const generate = `sudo bash ${generator} --generate-node-upgrade-script ${dcos.version}`;
-  return checklistItem(`Stage ${stage.number}: ${stageChange(stage)}`, {
-    notes: [
-      [
-        'The generator below prints "Node upgrade script URL: http://…". In this stage, type ',
-        { command: 'URL=http://…' },
-        ' on each host before its commands.',
-      ],
-      'On the bootstrap node, replace master_list in genconf/config.yaml by this, without indentation. Change nothing else:',
-    ],
-    paste: ['master_list:', ...addressesIn(stage.ensemble).map((address) => `- ${address}`)],
+  return checklistItem(`Configure stage ${number}`, {
+    notes: ['In genconf/config.yaml, replace master_list and its entries by this, not indented:'],
+    paste: [masterList(ensemble)],
     commands: [
       bootstrap === null
         ? { on: 'the bootstrap node, in the folder with genconf/', lines: [generate] }
@@ -155,94 +178,59 @@ function configurationItem({ dcos, bootstrap }: DcosSite, stage: Stage): Checkli
             ],
           },
     ],
-    checks: missingFrom(stage.from, stage.ensemble).map(downloadCheck),
+    checks: [
+      okCheck(
+        'each master, also a joining one, after URL=… with the "Node upgrade script URL" of the generator',
+        `stage ${number} ${describeEnsemble(from)} ${describeEnsemble(ensemble)}`,
+      ),
+    ],
   });
 }
 
 /** A master that is rebuilt within one stage can get its new system only after it has stopped. */
-function reinstallItems({ stage, step: { id, kind, host } }: DependentStep): readonly ChecklistItem[] {
-  if (kind !== 'install' || !addressesIn(stage.from).includes(host)) return [];
-  const parts = { notes: [reinstallNote([host])], checks: [emptyCheck(host)] };
-  return [checklistItem(`Before ${id}: ${host} must be empty`, parts)];
+function reinstallItems({ from }: Stage, { id, kind, host }: HandStep): readonly ChecklistItem[] {
+  if (kind !== 'install' || !addressesIn(from).includes(host)) return [];
+  const notes = [reinstallNote([host]), 'That ends the way back. Repeat the functions, URL and the line "stage" there.'];
+  return [checklistItem(`Before ${id}: ${host} must be empty`, { notes, checks: [okCheck(host, 'is_empty')] })];
 }
 
-function stepItem(site: DcosSite, now: DependentStep, start: StageState): ChecklistItem {
-  const { stage, step } = now;
-  const { id, kind, host, reason, serving } = step;
-  invariant(isByRestart(kind), `DC/OS has no step ${kind}`);
-  const serversAfter = (count: number): readonly ServerState[] =>
-    playSteps(start, stage.steps.slice(0, count)).end.servers;
-  const index = stage.steps.indexOf(step);
-  const running = runningIn(serversAfter(index + 1));
-  const isFenced = serversAfter(index).some(({ address, fenced }) => address === host && fenced);
-  const canRecover = now.hasQuorumAfter && step.leader !== null;
-  const withMesos = canRecover
-    ? running.filter((address) => now.running.includes(address) && serving.includes(address))
-    : [];
-  const later = running.filter((address) => !withMesos.includes(address));
-  const { lines, checks } = actionOf(site, kind, host, stage);
-  const enable =
-    isFenced && kind !== 'install' ? ['sudo systemctl enable dcos.target dcos-setup.service'] : [];
+function stepItem(site: DcosSite, stage: Stage, step: HandStep, index: number): ChecklistItem {
+  const { id, kind, host, after } = step;
+  const { reason, failureTolerance } = at(stage.steps, index);
+  const { commands, checks } = stepCommands(stage, step, 'on');
+  // The health checks need all services, and a database from which the outgoing master was removed.
+  const canPass = (kind === 'update' || kind === 'install') && after.filter(isVoting).length >= stage.ensemble.length && !storesOf(site).cockroach;
   return checklistItem(`${id} ${kind} ${host}`, {
-    notes: [
-      `Why now: ${reason}.`,
-      ...(step.failureTolerance < 0 ? ['ZooKeeper does not serve during this step. Do not pause.'] : []),
-      ...(kind === 'fence' || later.length === 0
-        ? []
-        : [
-            `Afterwards, do not wait for Mesos or the health checks on ${formatList(later)}: they need a later step.`,
-          ]),
-    ],
-    commands: [{ on: host, lines: [...enable, ...lines] }],
-    checks: [
-      ...checks,
-      ...(kind === 'fence'
-        ? []
-        : [rolesCheck(host, { hosts: addressesIn(stage.from, stage.ensemble), running, serving })]),
-      ...(kind === 'fence' || withMesos.length === 0 ? [] : [mesosCheck(host, withMesos)]),
-    ],
+    notes: compact([`${reason}.`, failureTolerance < 0 && 'ZooKeeper does not serve during this step. Do not pause.']),
+    commands,
+    checks: canPass ? [...checks, okCheck(host, 'healthy')] : checks,
   });
 }
 
-const stopCommand = 'sudo systemctl stop -- $(systemctl show -p Wants dcos.target | cut -d= -f2)';
-
-function actionOf(
-  site: DcosSite,
-  kind: RestartStepKind,
-  host: Address,
-  { from, ensemble }: Stage,
-): { readonly lines: readonly string[]; readonly checks: readonly HandCheck[] } {
-  switch (kind) {
-    case 'stop':
-      return { lines: [stopCommand], checks: [stoppedCheck(host)] };
-    case 'fence':
-      // A master whose ZooKeeper is down has no step `stop`, but its Exhibitor and its Mesos can still run.
-      return {
-        lines: [stopCommand, 'sudo systemctl disable dcos.target dcos-setup.service'],
-        checks: [stoppedCheck(host), fencedCheck(host)],
-      };
-    case 'install':
-      return {
-        lines: ['curl -fsSO "${URL%/upgrade/*}/dcos_install.sh" && sudo bash dcos_install.sh master'],
-        checks: [listCheck(host, ensemble)],
-      };
-    case 'update':
-      return { lines: [upgradeCommand(site, 'master')], checks: [listCheck(host, ensemble)] };
-    case 'start':
-      return { lines: ['sudo systemctl start --no-block dcos.target dcos-exhibitor'], checks: [] };
-    case 'restart':
-      return { lines: ['sudo systemctl restart dcos-exhibitor'], checks: [listCheck(host, from)] };
-  }
+function wayBackItem(stage: Stage, back: StepsBack | null): ChecklistItem {
+  const title = `Way back from stage ${stage.number}`;
+  if (back === null)
+    return checklistItem(title, {
+      notes: ['None is proved after its first step, as always if a master is lost or down. Repair what fails, and finish the stage.'],
+    });
+  const wayBack = back.steps.map((step) => {
+    const { commands, checks } = stepCommands(stage, step, 'undo');
+    // The new master may have voted in the place of these.
+    const returning = step.kind === 'fence' ? missingFrom(stage.ensemble, stage.from) : [];
+    const emptied = returning.map((host) => guardedLine('undo', step.id, host, ['set_logs_aside']));
+    return { commands: [...commands, ...emptied], checks };
+  });
+  const notes = [`only to give it up, at step ${back.until.id} or earlier.`];
+  return checklistItem(title, { notes, wayBack });
 }
 
-/** The script finds the role itself. Its own checks can't pass while the services of a master wait for a later step. */
-function upgradeCommand(site: DcosSite, role: 'master' | 'slave'): string {
-  const { skipsChecks, upgradeArgument } = clusterVersion(site);
-  const words = [
-    ...(skipsChecks && role === 'master' ? ['--skip-checks'] : []),
-    ...(upgradeArgument === 'ignored' ? [role] : []),
-  ];
-  return ['curl -fsSO "$URL" && sudo bash dcos_node_upgrade.sh', ...words].join(' ');
+/** `from`: the masters that the databases and the agents know. `fresh`: those that were installed since. */
+function itemsAfter(site: DcosSite, stage: Stage): readonly ChecklistItem[] {
+  const masters = addressesIn(stage.ensemble);
+  const other = masters.find((host) => !stage.fresh.includes(host)) ?? at(masters, 0);
+  const names = hasAuthority(site) ? ['certificates'] : compact(['same_id', hasSharedSecret(site) && 'same_secret']);
+  const checks = [okCheck('each master of the new list', 'healthy', ...names.map((name) => `${name} ${other}`))];
+  return [...databaseItems(site, stage), checklistItem(`Check stage ${stage.number}`, { checks }), ...agentItems(stage)];
 }
 
 function databaseItems(site: DcosSite, { number, from, ensemble }: Stage): readonly ChecklistItem[] {
@@ -273,25 +261,10 @@ function databaseItems(site: DcosSite, { number, from, ensemble }: Stage): reado
   );
 }
 
-function agentItems(site: DcosSite, { number, from, ensemble }: Stage): readonly ChecklistItem[] {
+function agentItems({ number, from, ensemble }: Stage): readonly ChecklistItem[] {
   if (sameEnsemble(from, ensemble)) return [];
-  const on = 'each agent';
-  return [
-    checklistItem(`After stage ${number}: update the agents`, {
-      notes: [
-        'Begin with one agent. The command is the same for public agents. Tasks of frameworks that do not checkpoint end.',
-      ],
-      commands: [{ on, lines: [`sudo docker ps && ${upgradeCommand(site, 'slave')}`] }],
-      checks: [
-        {
-          on,
-          lines: ["grep -o '[0-9][0-9.]*' /opt/mesosphere/etc/master_list | LC_ALL=C sort"],
-          expected: addressesIn(ensemble),
-          otherwise: 'Read the output of the script, and update no further agent until you know the cause.',
-        },
-      ],
-    }),
-  ];
+  const commands = [{ on: 'each agent in turn, after URL=… and the line "stage"', lines: [`update_agent ${number}`] }];
+  return [checklistItem(`After stage ${number}: update the agents`, { commands })];
 }
 
 function dnsItems({ from, to }: Plan): readonly ChecklistItem[] {
@@ -305,6 +278,3 @@ function dnsItems({ from, to }: Plan): readonly ChecklistItem[] {
   return [checklistItem('At the end', { notes })];
 }
 
-function runningIn(servers: readonly ServerState[]): readonly Address[] {
-  return servers.filter(({ running }) => running).map(({ address }) => address);
-}

@@ -9,7 +9,7 @@ import { hostScripts, scriptsIn } from '../../../support/dcos/host-commands.js';
  */
 const everywhere = new Set(
   `awk base64 basename bash cat chmod chown chroot cksum cp curl cut date dd df dirname docker false find flock getent grep gzip head id journalctl ls mkdir
-  mktemp mv nice pwd readlink rm rmdir sed setsid sh sha256sum shred sleep sort stat sync systemctl systemd-run tail tar timedatectl touch tr truncate uniq wc xargs`.split(
+  mktemp mv nice openssl pwd readlink rm rmdir sed setsid sh sha256sum shred sleep sort stat sync systemctl systemd-run tail tar timedatectl touch tr truncate uniq wc xargs`.split(
     /\s+/,
   ),
 );

@@ -1,6 +1,6 @@
 // The node explorer of Exhibitor.
 
-import { listChildren, readNode } from '../../../../src/clients/zookeeper/client.js';
+import { deleteNode, listChildren, readNode } from '../../../../src/clients/zookeeper/client.js';
 import { type Connection, withConnection } from '../../../../src/clients/zookeeper/connection.js';
 
 /** Empty without the node or without a server. */
@@ -27,6 +27,12 @@ export async function nodeData(server: string, key: string): Promise<object> {
   });
   if (data === null) return { bytes: '', str: '', stat: '* not found* ' };
   return { bytes: data.toString('hex').replaceAll(/..(?!$)/g, '$& '), str: data.toString('utf8'), stat: '' };
+}
+
+/** Unlike the original, it refuses a node with children. */
+export async function removeNode(server: string, key: string): Promise<object> {
+  const succeeded = (await withServer(server, (connection) => deleteNode(connection, key))) !== null;
+  return { message: succeeded ? 'OK' : 'KeeperException', succeeded };
 }
 
 function withServer<T>(server: string, work: (connection: Connection) => Promise<T>): Promise<T | null> {

@@ -4,7 +4,7 @@
 
 import type { Ensemble } from '../../../../src/model/ensemble.js';
 import { type Answer, type Call, json, plain } from '../web/serve.js';
-import { children, nodeData } from './explorer.js';
+import { children, nodeData, removeNode } from './explorer.js';
 import { type Instance, stateDescriptions } from './instance.js';
 import { fourLetterWord } from './observed-zookeeper.js';
 import { askPeer, basicCredentials, type Peer, peerStatus, statusOf, wrapAnswer } from './peers.js';
@@ -51,6 +51,8 @@ export function answer(exhibitor: Exhibitor, call: Call): Answer | Promise<Answe
   const [resource = '', verb = '', ...rest] = path.split('/').map(decodeURIComponent);
   if (resource === 'cluster') return answerCluster(exhibitor, call, verb, rest);
   if (resource === 'config') return answerConfig(exhibitor, call, verb);
+  if (resource === 'explorer' && verb === 'znode' && call.method === 'DELETE')
+    return removeNode(exhibitor.local, `/${rest.join('/')}`).then((result) => json(result));
   if (resource === 'explorer') return answerExplorer(exhibitor, call, verb);
   return plain('', 404);
 }

@@ -46,7 +46,7 @@ export function readIdentity(hosts: HostReach, address: Address): Promise<Identi
 }
 
 /** Whether the masters have a certificate authority: DC/OS Enterprise, unless its security is disabled. */
-export function hasAuthority({ dcos }: DcosCluster): boolean {
+export function hasAuthority({ dcos }: Pick<DcosCluster, 'dcos'>): boolean {
   return dcos.variant === 'enterprise' && dcos.security !== 'disabled';
 }
 
@@ -54,7 +54,7 @@ export function hasAuthority({ dcos }: DcosCluster): boolean {
  * Whether the masters share the secret of `dcos-oauth`. After an upgrade to 1.13 only old masters still have
  * its file.
  */
-export function hasSharedSecret(cluster: DcosCluster): boolean {
+export function hasSharedSecret(cluster: Pick<DcosCluster, 'dcos'>): boolean {
   return cluster.dcos.variant === 'open' && clusterVersion(cluster).oauth;
 }
 
