@@ -4,6 +4,7 @@ import { checklistDocument, withTimesByHand } from '../../output/plan/checklist-
 import { gapTime } from '../../output/plan/time-wording.js';
 import { documentText } from '../../output/text/document-text.js';
 import { plainPalette } from '../../output/text/palette.js';
+import { quote } from '../../remote/quote.js';
 import { plan, type PlanOptions } from '../plan.js';
 
 const request = {
@@ -27,14 +28,14 @@ async function checklistFor(more: PlanOptions) {
 }
 
 test.each([
-  ['1.9.10', 'dcos_node_upgrade.sh master\n', false],
-  ['1.12.5', 'dcos_node_upgrade.sh --skip-checks master\n', true],
+  ['1.9.10', 'master', false],
+  ['1.12.5', '--skip-checks master', true],
   // A word without a dash would make the script loop for ever.
-  ['1.13.9', 'dcos_node_upgrade.sh --skip-checks\n', true],
+  ['1.13.9', '--skip-checks', true],
 ])('the commands fit DC/OS %s', async (dcos, upgrade, hasCockroach) => {
   const { text, plan: planned } = await checklistFor({ dcos });
-  expect(planned.shortcuts).toEqual([]);
-  expect(text).toContain(upgrade);
+  expect(planned.shortcuts).toEqual(['early-start', 'leader-node']);
+  expect(text).toContain(`MASTER_OPTIONS=${quote(upgrade)}\n`);
   expect(text).toContain(`dcos_generate_config.ee.sh --generate-node-upgrade-script ${dcos}`);
   expect(text.includes('cockroach node decommission')).toBe(hasCockroach);
 });
@@ -88,14 +89,15 @@ test('clients learn the new masters before the last old one stops', async () => 
 });
 
 test('a master whose ZooKeeper is down is stopped before its id goes to another one', async () => {
-  const { checklist } = await checklistFor({ down: ['10.0.0.3'] });
+  const { checklist, text } = await checklistFor({ down: ['10.0.0.3'] });
   const [first] = checklist.items.filter(({ title }) => /^\d/.test(title));
   expect(first?.commands).toMatchObject([
     {
       on: '10.0.0.3',
-      lines: [expect.stringContaining('systemctl stop'), expect.stringContaining('disable')],
+      lines: [expect.stringMatching(/fence_master$/)],
     },
   ]);
+  expect(text).toMatch(/fence_master\(\) \{ stop_master .*systemctl disable/);
 });
 
 test('a refusal names the times that the checklist of each way has', async () => {
@@ -106,6 +108,95 @@ test('a refusal names the times that the checklist of each way has', async () =>
   const { text } = await checklistFor({ ...change, allowOutage: true });
   expect(text).toContain(`about ${gapTime(way?.expected.unavailableMs ?? NaN)} without writes`);
 });
+
+const runbook = {
+  current: '10.10.0.236,100.10.0.66,10.10.0.158,100.10.0.158,10.10.0.149',
+  target: '100.10.0.85,100.10.0.147,10.10.0.230,10.10.0.184,10.10.0.233',
+  replace: [],
+  leader: undefined,
+};
+
+test('the five replacements of the runbook fit 400 lines, and each has a way back up to its installation', async () => {
+  const { document, checklist, plan: planned, text } = await checklistFor(runbook);
+  expect(documentText(document, plainPalette).trimEnd().split('\n').length).toBeLessThanOrEqual(400);
+  expect(text).toContain('50 s without a leading Mesos master');
+  const entries = checklist.items.flatMap(({ title, wayBack }) => (wayBack && title.match(/\d\.\d/g)) ?? []);
+  const early = planned.stages.flatMap(({ steps }) =>
+    steps.slice(0, steps.findIndex(({ kind }) => kind === 'install') + 1),
+  );
+  expect(entries).toEqual(early.map(({ id }) => id));
+});
+
+test.each([
+  ['a lost master', { gone: ['10.0.0.3'] }, /undo 1/],
+  ['a wiped disk', { replace: [], rebuild: ['10.0.0.3'] }, /undo 1.*fence_master/],
+  [
+    'a smaller quorum',
+    { current: five, replace: [], remove: ['10.0.0.4', '10.0.0.5'] },
+    /undo 1.*update_master/,
+  ],
+])('%s has no way back', async (_, more, line) => {
+  expect((await checklistFor(more)).text).not.toMatch(line);
+});
+
+test('without shortcuts, none is printed, and an empty Mesos master still waits for the old ones', async () => {
+  const { text, plan: planned } = await checklistFor({
+    shortcuts: false,
+    replace: [],
+    add: ['10.0.0.4', '10.0.0.5'],
+  });
+  expect(planned.shortcuts).toEqual([]);
+  expect(text).not.toMatch(/start_early|hand_over/);
+  expect(text).toContain('mesos_after 10.0.0.1 10.0.0.2 10.0.0.3 && install_master');
+});
+
+const changes: readonly PlanOptions[] = [
+  { current: five, gone: ['10.0.0.4', '10.0.0.5'], replace: ['10.0.0.4=10.0.0.40', '10.0.0.5=10.0.0.50'] },
+  { down: ['10.0.0.3'], byHand: 'open', shortcuts: false },
+  { rebuild: ['10.0.0.1'], dcos: '1.13.9' },
+  { replace: [], add: ['10.0.0.25', '10.0.0.26'], allowRebuild: true },
+  { replace: [], add: ['10.0.0.25', '10.0.0.26'], allowOutage: true },
+];
+
+test.each(changes)('the command to plan again gives the rest of %j', async (more) => {
+  const { checklist, plan: whole } = await checklistFor(more);
+  expect(whole.shortcuts).not.toContain('unreachable-route');
+  const starts = checklist.items.filter(({ planAgain }) => planAgain !== undefined);
+  expect(starts).toHaveLength(whole.stages.length);
+  const stepsOf = (stages: typeof whole.stages) =>
+    stages.map(({ steps }) => steps.map(({ kind, host }) => [kind, host]));
+  for (const [index, { planAgain = '', checks }] of starts.entries()) {
+    const options = planAgain
+      .replace('LEADER', checks[0]?.on ?? '')
+      .split(' --')
+      .slice(1)
+      .map((option) => {
+        const [name = '', value] = option.split(' ');
+        if (name === 'no-shortcuts') return ['shortcuts', false];
+        const isList = ['gone', 'down', 'add', 'remove', 'rebuild', 'spare'].includes(name);
+        return [
+          name.replace(/-./, (part) => part.slice(1).toUpperCase()),
+          isList ? [value] : (value ?? true),
+        ];
+      });
+    const again = await plan(Object.fromEntries(options) as PlanOptions);
+    if (again.kind !== 'planned') throw new Error(`${planAgain}: ${JSON.stringify(again)}`);
+    expect(again.checklist?.assumptions).toEqual(checklist.assumptions);
+    expect(stepsOf(again.plan.stages), planAgain).toEqual(stepsOf(whole.stages.slice(index)));
+  }
+});
+
+test.each(changes)(
+  'each condition and each call has its function, which is safe to paste: %j',
+  async (more) => {
+    const { checklist, text } = await checklistFor(more);
+    const functions = checklist.items[0]?.commands[0]?.lines.join('\n') ?? '';
+    expect(functions).not.toMatch(/\bexit\b|\bset -|\t|<<|![^ =]/);
+    const conditions = /^CONDITIONS='(.+?)'/m.exec(functions)?.[1]?.split(' ') ?? ['none'];
+    const calls = (text.match(/(?<=^ +)(?:on|undo) \d.*/gm) ?? []).flatMap((line) => line.split(' && '));
+    for (const call of [...conditions, ...calls]) expect(functions).toContain(`\n${call.split(' ')[0]}() `);
+  },
+);
 
 test('a command stays text in HTML', async () => {
   const { plan: planned, document } = await checklistFor({});

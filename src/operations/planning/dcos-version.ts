@@ -2,7 +2,10 @@
 
 import type { PlanRequest } from '../../planner/request.js';
 import { serviceFindings } from '../../platforms/dcos/observe/services/service-findings.js';
-import { allowedShortcuts, shortcutsOfUnknownCluster } from '../../platforms/dcos/actions/shortcuts/allowed.js';
+import {
+  allowedShortcuts,
+  shortcutsOfUnknownCluster,
+} from '../../platforms/dcos/actions/shortcuts/allowed.js';
 import { type DcosVersion, dcosVersion } from '../../platforms/dcos/versions.js';
 import { badInput } from '../problem.js';
 import type { ChangeRequest } from './change-request.js';

@@ -277,7 +277,9 @@ export function planRequested(
     cachingNames: live.cachingNames ?? [],
     serviceGate: live.serviceGate ?? namedDcos(request)?.bootstrapGate,
     // A person would have to set a route on each master, and remove it again.
-    shortcuts: shortcuts?.filter((kind) => request.shortcuts && (request.byHand === undefined || kind !== 'unreachable-route')),
+    shortcuts: shortcuts?.filter(
+      (kind) => request.shortcuts && (request.byHand === undefined || kind !== 'unreachable-route'),
+    ),
     observers: (live.observers ?? []).map(({ id, address }) => ({ id, address })),
     ...(live.versions === undefined ? {} : { versions: live.versions }),
     ...(live.moves === undefined ? {} : { moves: live.moves }),

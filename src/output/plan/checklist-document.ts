@@ -1,5 +1,6 @@
 // A plan as a checklist, for an operator who types each command.
 
+import { isDeepStrictEqual } from 'node:util';
 import { familyOf } from '../../model/family.js';
 import { invariant } from '../../model/invariant.js';
 import { formatList } from '../../model/wording.js';
@@ -43,7 +44,9 @@ export function checklistDocument(plan: Plan, { assumptions, items }: Checklist)
         ...warnings.map(({ message, remedy }) => `Warning: ${message} ${remedy}`),
       ]),
     ],
-    sections: [...new Set(items.map(headingOf))].flatMap((heading) => section(heading, ...items.filter((item) => headingOf(item) === heading).flatMap(itemBlocks))),
+    sections: [...new Set(items.map(headingOf))].flatMap((heading) =>
+      section(heading, ...items.filter((item) => headingOf(item) === heading).flatMap(itemBlocks)),
+    ),
   };
 }
 
@@ -67,10 +70,18 @@ function byHand<Way extends Pick<Plan, 'expected'>>(way: Way): Way {
 function timeSentence(plan: Plan): string {
   const family = familyOf(plan.zookeeper);
   const mesos = traitsOf(plan.platform).supervised?.dependent;
-  invariant(family !== undefined && mesos !== undefined, `a plan for DC/OS has a known version: ${plan.zookeeper}`);
-  const failoverMs = plan.shortcuts?.includes('leader-node') === true ? mesos.quickFailoverMs : mesos.failoverMs;
+  invariant(
+    family !== undefined && mesos !== undefined,
+    `a plan for DC/OS has a known version: ${plan.zookeeper}`,
+  );
+  const failoverMs =
+    plan.shortcuts?.includes('leader-node') === true ? mesos.quickFailoverMs : mesos.failoverMs;
   let [withoutWrites, withoutMesos] = [0, 0];
-  for (const { step, withoutWritesMs, dependent } of timelineOf(plan.stages, { ...plan, family, measured: undefined }, 'refused')) {
+  for (const { step, withoutWritesMs, dependent } of timelineOf(
+    plan.stages,
+    { ...plan, family, measured: undefined },
+    'refused',
+  )) {
     withoutWrites += withoutWritesMs;
     withoutMesos += dependent?.ms ?? (['stop', 'update', 'restart'].includes(step.kind) ? failoverMs : 0);
   }
@@ -81,14 +92,19 @@ function headingOf(item: ChecklistItem): string {
   return item.section ?? item.title;
 }
 
-function itemBlocks(item: ChecklistItem): readonly Block[] {
+function itemBlocks(item: ChecklistItem, index: number, items: readonly ChecklistItem[]): readonly Block[] {
   const { title, notes, paste, planAgain, wayBack = [] } = item;
   const blocks = [
     ...notes.map((note) => paragraph(inline(note))),
     ...(paste.length === 0 ? [] : [toType(paste)]),
     ...[item, ...wayBack].flatMap(typedBlocks),
-    ...(planAgain === undefined ? [] : [paragraph('If another master leads, plan again:'), toType([planAgain])]),
+    ...(planAgain === undefined
+      ? []
+      : [paragraph('If another master leads, plan again:'), toType([planAgain])]),
   ];
+  // The lines of a step say what its title would, and steps with the same reason share it.
+  if (item.commands[0]?.namesHost === true)
+    return isDeepStrictEqual(notes, items[index - 1]?.notes) ? typedBlocks(item) : blocks;
   const [first, ...rest] = blocks;
   if (item.section === undefined || first?.kind !== 'paragraph') return blocks;
   return [paragraph([span('strong', `${title}:`), ' ', ...spansOf(first.text)]), ...rest];

@@ -1,5 +1,5 @@
-// An operator follows `plan --by-hand`: each command of its Markdown runs as printed, as the user `core`, and each check must
-// print what the checklist says. The plan knows only addresses and the version.
+// An operator follows `plan --by-hand`, with real Mesos: each line of its Markdown is typed as printed into an interactive bash
+// of the user `core`. The plan knows only addresses and the version.
 // @module-tag long
 
 import { join } from 'node:path';
@@ -9,124 +9,258 @@ import { onHost } from '../../../tools/dcos-lab/lab/lab-process.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
-import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
+import { bootstrap, type DcosLab, type DcosLabOptions, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { innerProcess, startLabCommand } from '../../support/dcos-lab/hosts-lab.js';
 import { mesosHistory, overlaps } from '../../support/dcos-lab/mesos-history.js';
 
 const three = ['172.31.27.182', '172.31.27.57', '172.31.31.133'];
 const five = [...three, '172.31.31.150', '172.31.31.160'];
-const spares = ['172.31.31.170', '172.31.27.60'] as const;
+const spares = ['172.31.31.170', '172.31.27.60', '172.31.31.180', '172.31.27.61'] as const;
 const agent = '172.31.20.11';
 
-/** A block of code, and the paragraph before it. */
-const blocks = /^(.+)\n\n```\n([^]*?)\n```$/gm;
+/** A line of a checklist, and the paragraph before it. */
+interface Line {
+  readonly label: string;
+  readonly text: string;
+}
+
+let lab: DcosLab;
+let variant: 'open' | 'enterprise';
+/** What the operator has typed into each shell so far. */
+const typed = { functions: '', url: '', stage: '' };
+
+async function startLab(options: Pick<DcosLabOptions, 'config'>): Promise<void> {
+  const hosts = { masters: three, spares: [...five.slice(3), ...spares], privateAgents: [agent] };
+  const security = variant === 'open' ? 'disabled' : 'permissive';
+  lab = await dcosLab({
+    version: '1.9.10',
+    variant,
+    security,
+    profile: 'coreos',
+    mesos: 'real',
+    ...hosts,
+    ...options,
+  });
+}
+
+async function type(host: string, text: string) {
+  const stage = typed.stage === '' ? '' : `URL=${typed.url}; ${typed.stage} >/dev/null`;
+  const input = [typed.functions, stage, `{ ${text}; } 2>&1`].join('\n');
+  const shell = `printf '%s\\n' ${quote(input)} | su - core -c 'bash -i' 2>/dev/null`;
+  const { status, stdout } = await onHost(lab.folder, host, shell);
+  return { status, stdout, verdict: stdout.trim().split('\n').at(-1) };
+}
+
+async function passes(host: string, text: string): Promise<void> {
+  const end = await type(host, text);
+  console.log(new Date().toISOString(), host, text, '\n', end.stdout.slice(-900)); // DEBUG
+  expect(end, `${host}: ${text}\n${end.stdout}`).toMatchObject({ status: 0, verdict: 'OK' });
+}
+
+async function setMasterList(text: string): Promise<void> {
+  const file = '/root/dcos/genconf/config.yaml';
+  const edited = (await lab.on(bootstrap, `cat ${file}`)).replace(
+    /^master_list:.*\n(?: *- .*\n)*/m,
+    `${text}\n`,
+  );
+  expect(edited).toContain(text);
+  await lab.on(bootstrap, `printf %s ${quote(edited)} >${file}`);
+}
+
+/** The generator of the lab is in the home of root. */
+async function generate(text: string): Promise<string> {
+  const output = await lab.on(bootstrap, `cd /root/dcos && ${text} 2>&1`);
+  return /Node upgrade script URL: (\S+)/.exec(output)?.[1] ?? '';
+}
+
+const isGenerator = ({ label }: Line): boolean => label.includes('the bootstrap node');
+const isUndo = ({ text }: Line): boolean => text.startsWith('undo ');
+const hostOf = ({ text }: Line): string | undefined => /^(?:on|undo) \S+ (\S+)/.exec(text)?.[1];
+
+async function follow(lines: readonly Line[], masters: readonly string[]): Promise<void> {
+  for (const line of lines) {
+    const { label, text } = line;
+    const host = hostOf(line);
+    if (text.startsWith('master_list')) await setMasterList(text);
+    else if (isGenerator(line)) typed.url = await generate(text);
+    else if (host !== undefined) await passes(host, text);
+    else {
+      if (text.startsWith('stage ')) typed.stage = text;
+      const hosts = [
+        ...(label.match(/\d+(?:\.\d+){3}/g) ?? []),
+        ...(label.includes('each master') ? masters : []),
+        ...(label.includes('each agent') ? [agent] : []),
+      ];
+      expect(hosts, label).not.toEqual([]);
+      await Promise.all(hosts.map((one) => passes(one, text)));
+    }
+  }
+}
+
+async function leaderOf(masters: readonly string[]): Promise<string> {
+  const modes = await Promise.all(
+    masters.map((master) => lab.on(bootstrap, `echo srvr | curl -s -m 3 telnet://${master}:2181 || true`)),
+  );
+  return masters[modes.findIndex((answer) => answer.includes('Mode: leader'))] ?? '';
+}
+
+async function checklistFor(
+  from: readonly string[],
+  to: readonly string[],
+  gone: readonly string[] = [],
+): Promise<readonly Line[]> {
+  const living = from.filter((master) => !gone.includes(master));
+  await expect.poll(() => leaderOf(living), { timeout: 60_000 }).not.toBe('');
+  const request = [
+    '--dcos',
+    '1.9.10',
+    '--current',
+    from.join(),
+    '--target',
+    to.join(),
+    '--leader',
+    await leaderOf(living),
+  ];
+  const lost = gone.flatMap((master) => ['--gone', master]);
+  const checklist = await run(lab.home, 'plan', '--by-hand', variant, ...request, ...lost, '-o', 'markdown');
+  expect(checklist.status, checklist.err).toBe(0);
+  const blocks = [...checklist.out.matchAll(/(?:^([^`\n].*)\n\n)?^```\n([^]*?)\n```$/gm)];
+  Object.assign(typed, { functions: blocks.shift()?.[2], url: '', stage: '' });
+  let label = '';
+  return blocks
+    .map(([, paragraph, text = '']) => ({ label: (label = paragraph ?? label), text }))
+    .filter(({ text }) => !text.endsWith('--leader LEADER'));
+}
+
+/** Clients write to `hosts` during the work. Afterwards the masters are `to`. */
+async function withoutLoss(
+  hosts: readonly string[],
+  to: readonly string[],
+  work: () => Promise<void>,
+): Promise<void> {
+  const program = [
+    process.execPath,
+    '--import',
+    'tsx',
+    join(import.meta.dirname, '../../support/dcos-lab/writers-program.ts'),
+  ];
+  const writers = startLabCommand(
+    lab.home,
+    'run',
+    '--',
+    ...program,
+    [...new Set([...hosts, ...to])].join(),
+    to.join(),
+  );
+  await writers.says('writing');
+  try {
+    await work();
+  } finally {
+    process.kill(innerProcess(writers), 'SIGUSR2');
+  }
+  const { out, err } = await writers.end;
+  const writes = JSON.parse(out || JSON.stringify({ err })) as { acknowledged: number };
+  expect(writes).toMatchObject({ lost: 0 });
+  expect(writes.acknowledged).toBeGreaterThan(100);
+  expect(overlaps(await mesosHistory(lab, to))).toEqual([]);
+  for (const master of to)
+    expect(await lab.on(master, 'cat /opt/mesosphere/etc/exhibitor')).toContain(`${to.length}:${to.at(-1)}`);
+}
+
+async function change(
+  from: readonly string[],
+  to: readonly string[],
+  gone: readonly string[] = [],
+): Promise<void> {
+  const lines = (await checklistFor(from, to, gone)).filter((line) => !isUndo(line));
+  await withoutLoss(
+    from.filter((master) => !gone.includes(master)),
+    to,
+    () => follow(lines, to),
+  );
+}
+
+/** Follows the checklist until a new master is installed, and then takes the way back. */
+async function giveUp(from: readonly string[], to: readonly string[]): Promise<void> {
+  const lines = await checklistFor(from, to);
+  const install = lines.findIndex(({ text }) => text.includes('install_master'));
+  const id = lines[install]?.text.split(' ')[1] ?? '';
+  const back = lines.filter((line) => isUndo(line) && line.label.includes(id));
+  expect(back).not.toEqual([]);
+  await withoutLoss(from, from, async () => {
+    await follow(lines.slice(0, install + 1), to);
+    await setMasterList(`master_list: [${from.join()}]`);
+    const url = await generate(lines.find(isGenerator)?.text ?? '');
+    for (const line of back) await passes(hostOf(line) ?? '', `BACK=yes URL=${url}; ${line.text}`);
+  });
+}
 
 describe.skipIf(whyNoHosts() !== null)('the jobs of the runbook, by the checklist, on DC/OS 1.9.10', () => {
-  let lab: DcosLab;
-  beforeAll(async () => {
-    const hosts = { masters: three, spares: [...five.slice(3), ...spares], privateAgents: [agent] };
-    lab = await dcosLab({ version: '1.9.10', variant: 'open', profile: 'coreos', ...hosts });
+  beforeAll(() => {
+    variant = 'open';
+    return startLab({});
   });
   afterAll(() => lab.end());
 
-  function type(place: string, url: string, text: string) {
-    const lines = `URL=${url}\n${text}`;
-    // The generator of the lab is in the home of root.
-    if (place.startsWith('the bootstrap node'))
-      return onHost(lab.folder, bootstrap, `cd /root/dcos\n${lines}`);
-    return onHost(lab.folder, place === 'each agent' ? agent : place, `su - core -c ${quote(lines)}`);
-  }
-
-  async function follow(markdown: string): Promise<void> {
-    let url = '';
-    let check = { place: '', text: '' };
-    for (const [, label = '', text = ''] of markdown.matchAll(blocks)) {
-      const [, verb, place = ''] = /^\*\*(Run|Check) on (.+):\*\*$/.exec(label) ?? [];
-      if (verb === 'Check') check = { place, text };
-      else if (verb === 'Run') {
-        const { status, stdout, stderr } = await type(place, url, text);
-        expect(status, `${place}: ${text}\n${stdout}${stderr}`).toBe(0);
-        url = /Node upgrade script URL: (\S+)/.exec(stdout + stderr)?.[1] ?? url;
-      } else if (label === 'It must print:') {
-        const { place: on, text: command } = check;
-        const output = async (): Promise<string> => (await type(on, url, command)).stdout.trim();
-        await expect
-          .poll(output, { timeout: 300_000, interval: 2000, message: `${on}: ${command}` })
-          .toBe(text);
-      } else {
-        const file = '/root/dcos/genconf/config.yaml';
-        const edited = (await lab.on(bootstrap, `cat ${file}`)).replace(
-          /^master_list:\n(?: *- .*\n)+/m,
-          `${text}\n`,
-        );
-        expect(edited, label).toContain(text);
-        await lab.on(bootstrap, `printf %s ${quote(edited)} >${file}`);
-      }
-    }
-  }
-
-  async function leaderOf(masters: readonly string[]): Promise<string> {
-    const modes = await Promise.all(
-      masters.map((master) => lab.on(bootstrap, `echo srvr | curl -s -m 3 telnet://${master}:2181 || true`)),
+  test('each fault of Mesos, and each slip, stops the checklist before it stops a master', async () => {
+    const [first = '', , last = ''] = three;
+    const to = three.with(2, spares[2]);
+    const lines = await checklistFor(three, to);
+    const textOf = (start: string): string => lines.find(({ text }) => text.startsWith(start))?.text ?? '';
+    const [before, step] = [textOf('check '), textOf(`on 1.1 ${last}`)];
+    await follow(
+      lines.slice(
+        0,
+        lines.findIndex(({ text }) => text === step),
+      ),
+      to,
     );
-    return masters[modes.findIndex((answer) => answer.includes('Mode: leader'))] ?? '';
-  }
+    const onAll = (text: string) => Promise.all(three.map((master) => lab.on(master, text)));
+    const exhibitors = () => onAll('systemctl show -p MainPID dcos-exhibitor');
+    const untouched = await exhibitors();
+    const stopped = (reason: string) => ({
+      status: 1,
+      verdict: expect.stringMatching(`^STOP: .*${reason}`) as string,
+    });
+    const stops = async (reason: string): Promise<void> => {
+      await expect
+        .poll(() => type(first, `WAIT=0; ${before}`), { timeout: 60_000 })
+        .toMatchObject(stopped(reason));
+      expect(await type(last, `WAIT=0; ${step}`)).toMatchObject(stopped(reason));
+    };
 
-  async function change(
-    from: readonly string[],
-    to: readonly string[],
-    gone: readonly string[] = [],
-  ): Promise<void> {
-    const living = from.filter((master) => !gone.includes(master));
-    await expect.poll(() => leaderOf(living), { timeout: 60_000 }).not.toBe('');
-    const request = [
-      '--dcos',
-      '1.9.10',
-      '--current',
-      from.join(),
-      '--target',
-      to.join(),
-      '--leader',
-      await leaderOf(living),
-    ];
-    const lost = gone.flatMap((master) => ['--gone', master]);
-    const checklist = await run(lab.home, 'plan', '--by-hand', 'open', ...request, ...lost, '-o', 'markdown');
-    expect(checklist.status, checklist.err).toBe(0);
+    expect(await type(first, step)).toMatchObject(stopped('this line is for'));
+    expect(await type(last, `STAGE=2; ${step}`)).toMatchObject(stopped('first run'));
+    expect(await type(last, textOf('undo 1.1'))).toMatchObject(stopped('BACK=yes'));
+    expect(await type(last, 'update_master "$OLD"')).toMatchObject(stopped('URL gives no script'));
+    expect(await type(last, 'install_master')).toMatchObject(stopped('empty disk'));
 
-    const program = [
-      process.execPath,
-      '--import',
-      'tsx',
-      join(import.meta.dirname, '../../support/dcos-lab/writers-program.ts'),
-    ];
-    const writers = startLabCommand(
-      lab.home,
-      'run',
-      '--',
-      ...program,
-      [...new Set([...living, ...to])].join(),
-      to.join(),
-    );
-    await writers.says('writing');
+    // With a quorum of 4, no replica recovers, and no leader reads its registry.
+    const settings = '/etc/mesosphere/mesos/master.env';
+    const restart = (text: string): string =>
+      `mkdir -p /etc/mesosphere/mesos && printf ${quote(text)} >${settings} && systemctl restart dcos-mesos-master`;
     try {
-      await follow(checklist.out);
+      await lab.on(first, restart('MESOS_QUORUM=4\nMESOS_WORK_DIR=/var/lib/dcos/mesos/empty\n'));
+      await stops(`${first} can't vote`);
+      await onAll('systemctl stop dcos-mesos-master');
+      await stops('does not answer');
+      await onAll(restart('MESOS_QUORUM=4\n'));
+      await stops('leads without its registry');
     } finally {
-      process.kill(innerProcess(writers), 'SIGUSR2');
+      await onAll(restart(''));
     }
-    const { out, err } = await writers.end;
-    const writes = JSON.parse(out || JSON.stringify({ err })) as { acknowledged: number };
-    expect(writes).toMatchObject({ lost: 0 });
-    expect(writes.acknowledged).toBeGreaterThan(100);
-    expect(overlaps(await mesosHistory(lab, to))).toEqual([]);
-    for (const master of to)
-      expect(await lab.on(master, 'cat /opt/mesosphere/etc/exhibitor')).toContain(
-        `${to.length}:${to.at(-1)}`,
-      );
-  }
+    expect(await exhibitors()).toEqual(untouched);
+  });
+
+  test('a replacement is given up after its installation', () => giveUp(three, three.with(2, spares[2])));
 
   const replaced = [...five.slice(0, 4), spares[0]];
 
   test('three masters become five', () => change(three, five));
+
+  test('a replacement that began with updates is given up', sweep, () =>
+    giveUp(five, five.with(1, spares[3])),
+  );
 
   test('one of five is replaced', sweep, () => change(five, replaced));
 
@@ -135,4 +269,16 @@ describe.skipIf(whyNoHosts() !== null)('the jobs of the runbook, by the checklis
     await lab.order('kill', lost);
     await change(replaced, replaced.with(1, spares[1]), [lost]);
   });
+});
+
+describe.skipIf(whyNoHosts() !== null)('Enterprise, with a password for Exhibitor', sweep, () => {
+  beforeAll(() => {
+    variant = 'enterprise';
+    return startLab({ config: { exhibitor_admin_password: 'by-hand' } });
+  });
+  afterAll(() => lab.end());
+
+  test('an expansion is given up', () => giveUp(three, [...three, spares[0], spares[2]]));
+
+  test('three masters become five', () => change(three, five));
 });

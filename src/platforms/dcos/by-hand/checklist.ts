@@ -2,7 +2,13 @@
 
 import { missingFrom } from '../../../model/change.js';
 import { compact } from '../../../model/compact.js';
-import { type Address, addressesIn, describeEnsemble, type Ensemble, sameEnsemble } from '../../../model/ensemble.js';
+import {
+  type Address,
+  addressesIn,
+  describeEnsemble,
+  type Ensemble,
+  sameEnsemble,
+} from '../../../model/ensemble.js';
 import { at, invariant } from '../../../model/invariant.js';
 import { formatList } from '../../../model/wording.js';
 import { handoverOf, lastingConnectionString } from '../../../planner/client-impact.js';
@@ -29,7 +35,7 @@ export interface DcosSite extends Pick<DcosCluster, 'dcos'> {
 
 interface HandStage extends StageTask {
   readonly steps: readonly HandStep[];
-  readonly back: StepsBack | null;
+  readonly back: readonly StepsBack[];
 }
 
 /** `plan` changes members, and does not have the shortcut `unreachable-route`. */
@@ -40,23 +46,32 @@ export function dcosChecklist(site: DcosSite, plan: Plan): Checklist {
     return { ...task, steps: forwardSteps(plan, task.stage, task.stageState), back: stepsBack(plan, task) };
   });
   // With two lost masters, the services wait from the first stage into the second. So does the work that needs them.
-  const settled = stages.filter((one) => one === stages.at(-1) || one.steps.at(-1)?.after.filter(isServing).every(isVoting));
+  const settled = stages.filter(
+    (one) => one === stages.at(-1) || one.steps.at(-1)?.after.filter(isServing).every(isVoting),
+  );
   const items = stages.flatMap((one) => {
     const { stage, steps, back } = one;
-    const sinceSettled = plan.stages.slice(settled[settled.indexOf(one) - 1]?.stage.number ?? 0, stage.number);
+    const sinceSettled = plan.stages.slice(
+      settled[settled.indexOf(one) - 1]?.stage.number ?? 0,
+      stage.number,
+    );
     const parts = [
       ...preparationItems(site, plan, stage),
       configurationItem(site, stage),
       startItem(site, plan, one),
       ...steps.flatMap((step, index) => [...reinstallItems(stage, step), stepItem(site, stage, step, index)]),
       ...(settled.includes(one)
-        ? itemsAfter(site, { ...stage, from: at(sinceSettled, 0).from, fresh: sinceSettled.flatMap(({ fresh }) => fresh) })
+        ? itemsAfter(site, {
+            ...stage,
+            from: at(sinceSettled, 0).from,
+            fresh: sinceSettled.flatMap(({ fresh }) => fresh),
+          })
         : []),
-      wayBackItem(stage, back),
+      ...(back.length === 0 ? [noWayBackItem] : back.map((list) => wayBackItem(stage, list))),
     ];
     return parts.map((item) => ({ ...item, section: `Stage ${stage.number}: ${stageChange(stage)}` }));
   });
-  const allSteps = stages.flatMap(({ steps, back }) => [...steps, ...(back?.steps ?? [])]);
+  const allSteps = stages.flatMap(({ steps, back }) => [...steps, ...back.flatMap((list) => list.steps)]);
   return {
     assumptions: assumptionsOf(site),
     items: [functionsItem(site, allSteps), rulesItem, ...items, ...dnsItems(plan)],
@@ -75,7 +90,9 @@ function assumptionsOf({ dcos: { version, variant, security }, bootstrap }: Dcos
         ]
       : []),
     ...(variant === 'enterprise' && (bootstrap === null || security === 'strict')
-      ? ['Under strict security, set TOKEN to your login token in each shell. With security disabled, leave out the check of the certificates.']
+      ? [
+          'Under strict security, set TOKEN to your login token in each shell. With security disabled, leave out the check of the certificates.',
+        ]
       : []),
   ];
 }
@@ -91,7 +108,7 @@ const rulesItem = checklistItem('How to follow the stages', {
   notes: [
     'Run one line at a time, on the host that it names. Go on only if its output ends with OK. A check waits up to 5 minutes. After STOP, correct the cause, and repeat the line from the function that stopped.',
     'A check has one word for each master, the joining ones last. "old" or "new" is its server list. With "-zk" its Mesos needs a later step, and with "-waits" its ZooKeeper too. "down" and "off" do not run.',
-    'To go back, run the generator with the former master_list, and set URL on each master. Then run the "undo" lines from the top, without those of steps that have not acted. After the last step that can be undone, repair what fails and finish the stage. Then plan the opposite change.',
+    'To give a stage up, type BACK=yes on each master. Take the way back from the last step that has acted, without the lines of later steps. Before an update_master in it, and in any case at its end, run the generator with the former master_list, and set URL again. From a step without a way back, repair what fails, finish the stage, and plan the opposite change.',
     'The update of an agent ends the tasks of frameworks that do not checkpoint. The runbook suggests a pause of 15 minutes before the agents, and of an hour after them.',
   ],
 });
@@ -107,8 +124,7 @@ function preparationItems(site: DcosSite, plan: Plan, stage: Stage): readonly Ch
   const empty = [...added.filter((host) => !formerMasters.includes(host)), ...wiped];
   const handover = handoverOf(plan);
   const notes = compact([
-    isFirst &&
-      'Save genconf/config.yaml. If the cluster has a database of users and permissions, back it up.',
+    isFirst && 'Save genconf/config.yaml, and the database of users and permissions if there is one.',
     isFirst && !sameEnsemble(from, to) && 'Lower the TTL of the DNS names of the masters.',
     isFirst &&
       gone.length > 0 &&
@@ -119,7 +135,10 @@ function preparationItems(site: DcosSite, plan: Plan, stage: Stage): readonly Ch
   ]);
   if (notes.length === 0) return [];
   const checks = empty.map((host) => okCheck(host, 'is_empty'));
-  return [checklistItem(`Prepare stage ${stage.number}`, { notes, checks }), ...(isFirst ? auditItems(site, plan) : [])];
+  return [
+    checklistItem(`Prepare stage ${stage.number}`, { notes, checks }),
+    ...(isFirst ? auditItems(site, plan) : []),
+  ];
 }
 
 function auditItems(site: DcosSite, { from, to, down }: Plan): readonly ChecklistItem[] {
@@ -190,8 +209,13 @@ function configurationItem({ dcos, bootstrap }: DcosSite, { number, from, ensemb
 /** A master that is rebuilt within one stage can get its new system only after it has stopped. */
 function reinstallItems({ from }: Stage, { id, kind, host }: HandStep): readonly ChecklistItem[] {
   if (kind !== 'install' || !addressesIn(from).includes(host)) return [];
-  const notes = [reinstallNote([host]), 'That ends the way back. Repeat the functions, URL and the line "stage" there.'];
-  return [checklistItem(`Before ${id}: ${host} must be empty`, { notes, checks: [okCheck(host, 'is_empty')] })];
+  const notes = [
+    reinstallNote([host]),
+    'That ends the way back. Repeat the functions, URL and the line "stage" there.',
+  ];
+  return [
+    checklistItem(`Before ${id}: ${host} must be empty`, { notes, checks: [okCheck(host, 'is_empty')] }),
+  ];
 }
 
 function stepItem(site: DcosSite, stage: Stage, step: HandStep, index: number): ChecklistItem {
@@ -199,20 +223,27 @@ function stepItem(site: DcosSite, stage: Stage, step: HandStep, index: number): 
   const { reason, failureTolerance } = at(stage.steps, index);
   const { commands, checks } = stepCommands(stage, step, 'on');
   // The health checks need all services, and a database from which the outgoing master was removed.
-  const canPass = (kind === 'update' || kind === 'install') && after.filter(isVoting).length >= stage.ensemble.length && !storesOf(site).cockroach;
+  const canPass =
+    (kind === 'update' || kind === 'install') &&
+    after.filter(isVoting).length >= stage.ensemble.length &&
+    !storesOf(site).cockroach;
   return checklistItem(`${id} ${kind} ${host}`, {
-    notes: compact([`${reason}.`, failureTolerance < 0 && 'ZooKeeper does not serve during this step. Do not pause.']),
+    notes: compact([
+      `Why ${kind} now: ${reason}.`,
+      failureTolerance < 0 && 'ZooKeeper does not serve during this step. Do not pause.',
+    ]),
     commands,
     checks: canPass ? [...checks, okCheck(host, 'healthy')] : checks,
   });
 }
 
-function wayBackItem(stage: Stage, back: StepsBack | null): ChecklistItem {
-  const title = `Way back from stage ${stage.number}`;
-  if (back === null)
-    return checklistItem(title, {
-      notes: ['None is proved after its first step, as always if a master is lost or down. Repair what fails, and finish the stage.'],
-    });
+const noWayBackItem = checklistItem('Way back', {
+  notes: [
+    'none is proved for this stage. A master that is lost or down can’t return. Repair what fails, and finish the stage.',
+  ],
+});
+
+function wayBackItem(stage: Stage, back: StepsBack): ChecklistItem {
   const wayBack = back.steps.map((step) => {
     const { commands, checks } = stepCommands(stage, step, 'undo');
     // The new master may have voted in the place of these.
@@ -220,17 +251,27 @@ function wayBackItem(stage: Stage, back: StepsBack | null): ChecklistItem {
     const emptied = returning.map((host) => guardedLine('undo', step.id, host, ['set_logs_aside']));
     return { commands: [...commands, ...emptied], checks };
   });
-  const notes = [`only to give it up, at step ${back.until.id} or earlier.`];
-  return checklistItem(title, { notes, wayBack });
+  return checklistItem(`Way back from ${formatList(back.entries)}`, {
+    notes: ['only to give this stage up.'],
+    wayBack,
+  });
 }
 
 /** `from`: the masters that the databases and the agents know. `fresh`: those that were installed since. */
 function itemsAfter(site: DcosSite, stage: Stage): readonly ChecklistItem[] {
   const masters = addressesIn(stage.ensemble);
   const other = masters.find((host) => !stage.fresh.includes(host)) ?? at(masters, 0);
-  const names = hasAuthority(site) ? ['certificates'] : compact(['same_id', hasSharedSecret(site) && 'same_secret']);
-  const checks = [okCheck('each master of the new list', 'healthy', ...names.map((name) => `${name} ${other}`))];
-  return [...databaseItems(site, stage), checklistItem(`Check stage ${stage.number}`, { checks }), ...agentItems(stage)];
+  const names = hasAuthority(site)
+    ? ['certificates']
+    : compact(['same_id', hasSharedSecret(site) && 'same_secret']);
+  const checks = [
+    okCheck('each master of the new list', 'healthy', ...names.map((name) => `${name} ${other}`)),
+  ];
+  return [
+    ...databaseItems(site, stage),
+    checklistItem(`Check stage ${stage.number}`, { checks }),
+    ...agentItems(stage),
+  ];
 }
 
 function databaseItems(site: DcosSite, { number, from, ensemble }: Stage): readonly ChecklistItem[] {
@@ -263,7 +304,9 @@ function databaseItems(site: DcosSite, { number, from, ensemble }: Stage): reado
 
 function agentItems({ number, from, ensemble }: Stage): readonly ChecklistItem[] {
   if (sameEnsemble(from, ensemble)) return [];
-  const commands = [{ on: 'each agent in turn, after URL=… and the line "stage"', lines: [`update_agent ${number}`] }];
+  const commands = [
+    { on: 'each agent in turn, after URL=… and the line "stage"', lines: [`update_agent ${number}`] },
+  ];
   return [checklistItem(`After stage ${number}: update the agents`, { commands })];
 }
 
@@ -277,4 +320,3 @@ function dnsItems({ from, to }: Plan): readonly ChecklistItem[] {
   ];
   return [checklistItem('At the end', { notes })];
 }
-

@@ -11,7 +11,12 @@ import { clusterVersion } from '../versions.js';
 import type { HandStep } from './hand-steps.js';
 
 const basics = shellFile(new URL('./shell/hand-basics.sh', import.meta.url));
-const gate = shellFile(new URL('./shell/hand-gate.sh', import.meta.url), ['CONDITIONS', 'ELECTED', 'REGISTRY', 'RECOVERED']);
+const gate = shellFile(new URL('./shell/hand-gate.sh', import.meta.url), [
+  'CONDITIONS',
+  'ELECTED',
+  'REGISTRY',
+  'RECOVERED',
+]);
 const actions = shellFile(new URL('./shell/hand-actions.sh', import.meta.url), ['MASTER_OPTIONS']);
 const tasks = shellFile(new URL('./shell/hand-tasks.sh', import.meta.url), ['NODE_CHECKS', 'AGENT_OPTIONS']);
 const certificates = shellFile(new URL('./shell/hand-certificates.sh', import.meta.url));
@@ -42,7 +47,10 @@ const functionOf: Readonly<Record<GateConditionCode | MasterConditionCode, strin
 };
 
 /** The lines to paste for a checklist with these steps. */
-export function handFunctions(site: Pick<DcosCluster, 'dcos'>, steps: readonly HandStep[]): readonly string[] {
+export function handFunctions(
+  site: Pick<DcosCluster, 'dcos'>,
+  steps: readonly HandStep[],
+): readonly string[] {
   const { skipsChecks, upgradeArgument, checkTool } = clusterVersion(site);
   // The script finds the role itself. Its own checks can't pass while the services of a master wait for a later step.
   const hasRole = upgradeArgument === 'ignored';

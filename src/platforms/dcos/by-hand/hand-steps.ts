@@ -48,11 +48,13 @@ export function forwardSteps(plan: Plan, stage: Stage, start: StageState): reado
     const { serving } = done.at(-1) ?? predict(start);
     const last = all[first + count - 1];
     const { servers } = playSteps(start, done).end;
-    return hostWords(stage, servers, serving, last === undefined ? serving : votingAfter(last)).map((word, index) => {
-      const host = at(hosts, index);
-      const wasDown = idOf(stage.from, host) !== undefined && !done.some((step) => step.host === host);
-      return word === 'down' && wasDown ? 'off-zk' : word;
-    });
+    return hostWords(stage, servers, serving, last === undefined ? serving : votingAfter(last)).map(
+      (word, index) => {
+        const host = at(hosts, index);
+        const wasDown = idOf(stage.from, host) !== undefined && !done.some((step) => step.host === host);
+        return word === 'down' && wasDown ? 'off-zk' : word;
+      },
+    );
   };
   return stage.steps.map(({ id, kind, host }, index) => {
     invariant(isByRestart(kind), `DC/OS has no step ${kind}`);
@@ -62,8 +64,13 @@ export function forwardSteps(plan: Plan, stage: Stage, start: StageState): reado
       plan.shortcuts?.includes('leader-node') === true &&
       (kind === 'stop' || kind === 'update') &&
       isServing(at(before, hosts.indexOf(host)));
-    const sizes = [stage.from.length, before.some((word) => word.startsWith('new')) ? stage.ensemble.length : 0];
-    const old = addressesIn(stage.ensemble).filter((address) => !stage.fresh.includes(address) && now.step.serving.includes(address));
+    const sizes = [
+      stage.from.length,
+      before.some((word) => word.startsWith('new')) ? stage.ensemble.length : 0,
+    ];
+    const old = addressesIn(stage.ensemble).filter(
+      (address) => !stage.fresh.includes(address) && now.step.serving.includes(address),
+    );
     const quorum = quorumOf(stage.ensemble.length);
     return {
       id,
@@ -83,8 +90,13 @@ export function votingAfter({ hasQuorumAfter, running }: DependentStep): readonl
   return hasQuorumAfter ? running : [];
 }
 
-export function hostWords(stage: Stage, servers: readonly ServerState[], serving: readonly Address[], voting: readonly Address[]): readonly HostWord[] {
-  return stageHosts(stage).map((host) => {
+export function hostWords(
+  stage: Stage,
+  servers: readonly ServerState[],
+  serving: readonly Address[],
+  voting: readonly Address[],
+): readonly HostWord[] {
+  return stageHosts(stage).map((host): HostWord => {
     const server = servers.find(({ address }) => address === host);
     invariant(server !== undefined, `${host} is a server of stage ${stage.number}`);
     if (!server.running) return server.fenced ? 'off' : 'down';

@@ -13,7 +13,8 @@ export function planAgainCommand(site: Pick<DcosCluster, 'dcos'>, plan: Plan, st
   const { to, consents, proof } = plan;
   const [earlier, rest] = [plan.stages.slice(0, stage.number - 1), plan.stages.slice(stage.number - 1)];
   const present = addressesIn(stage.from);
-  const stillOf = (hosts: readonly Address[]): readonly Address[] => notRebuiltYet(hosts, earlier).filter((host) => present.includes(host));
+  const stillOf = (hosts: readonly Address[]): readonly Address[] =>
+    notRebuiltYet(hosts, earlier).filter((host) => present.includes(host));
   const gone = stillOf(plan.gone);
   const started = earlier.flatMap(({ steps }) => steps.at(-1)?.serving ?? []);
   const rebuilt = rest.flatMap(({ kind, fresh }) => (kind === 'rebuild' ? fresh : []));

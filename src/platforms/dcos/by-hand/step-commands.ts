@@ -27,13 +27,20 @@ export function guardedLine(guard: 'on' | 'undo', id: string, on: Address, calls
   return { on, lines: [[`${guard} ${id} ${on}`, ...calls].join(' && ')], namesHost: true };
 }
 
-export function stepCommands(stage: Stage, step: HandStep, guard: 'on' | 'undo'): Pick<ChecklistItem, 'commands' | 'checks'> {
+export function stepCommands(
+  stage: Stage,
+  step: HandStep,
+  guard: 'on' | 'undo',
+): Pick<ChecklistItem, 'commands' | 'checks'> {
   const { id, kind, host, before, after, early, awaited, handOverQuorum } = step;
   const hosts = stageHosts(stage);
-  const listOf = (address: Address): string => (at(after, hosts.indexOf(address)).startsWith('new') ? '"$NEW"' : '"$OLD"');
+  const listOf = (address: Address): string =>
+    at(after, hosts.indexOf(address)).startsWith('new') ? '"$NEW"' : '"$OLD"';
   // A host without a complete DC/OS lacks the password and the certificates for a check.
   const isBare = kind === 'install' || (guard === 'undo' && kind === 'fence');
-  const witness = isBare ? (hosts.find((address, index) => address !== host && isRunning(at(after, index))) ?? host) : host;
+  const witness = isBare
+    ? (hosts.find((address, index) => address !== host && isRunning(at(after, index))) ?? host)
+    : host;
   const calls = compact<readonly [Address, string]>([
     before.some((word) => word !== 'any') && [witness, gateCall(stage, step)],
     handOverQuorum !== null && [host, `hand_over ${handOverQuorum}`],
@@ -66,8 +73,10 @@ function gateCall({ from, ensemble, fullStop }: Stage, { kind, before }: HandSte
   const timing = dcosTraits.supervised;
   invariant(timing !== null, 'Exhibitor supervises ZooKeeper');
   const steady = (ms: number): string => ['steady', ms / 1000, ...before].join(' ');
-  if (before.some(isServing)) return ['stop', 'update', 'restart'].includes(kind) ? steady(timing.holdMs) : checkCall(before);
-  const couldElect = !fullStop && before.filter(isRunning).length >= quorumOf(Math.min(from.length, ensemble.length));
+  if (before.some(isServing))
+    return ['stop', 'update', 'restart'].includes(kind) ? steady(timing.holdMs) : checkCall(before);
+  const couldElect =
+    !fullStop && before.filter(isRunning).length >= quorumOf(Math.min(from.length, ensemble.length));
   return couldElect ? steady(timing.leaderlessHoldMs) : checkCall(before);
 }
 

@@ -1,8 +1,8 @@
 // The way back from a stage: its first steps, undone in the opposite order.
 //
-// It is one list, which the operator enters at the last step that they began. So it is proved from each of these steps, and for
-// each master that can lead there. It ends before the first step from which that fails, and at the first `install` at the
-// latest: when a new master serves, the shorter way leads forward.
+// The operator enters a list at the last step that has acted. So it is proved from each of these steps, and for each master that
+// can lead there. Steps share a list if its checks fit them all. The way back ends before the first step from which the proof
+// fails, and at the first `install` at the latest: when a new master serves, the shorter way leads forward.
 
 import { missingFrom } from '../../../model/change.js';
 import { addressesIn, quorumOf } from '../../../model/ensemble.js';
@@ -13,28 +13,37 @@ import { playSteps, predict } from '../../../planner/predict/predict.js';
 import type { StageState } from '../../../planner/stage-state.js';
 import { dependentSteps } from '../../../planner/timeline/dependents.js';
 import { proveStage, type StageTask } from '../../../planner/verify/verify-plan.js';
-import { type HandStep, hostWords, isVoting, stageHosts, votingAfter, withoutMesos } from './hand-steps.js';
+import {
+  forwardSteps,
+  type HandStep,
+  hostWords,
+  isVoting,
+  stageHosts,
+  votingAfter,
+  withoutMesos,
+} from './hand-steps.js';
 
 export interface StepsBack {
-  /** The last step that can be undone. */
-  readonly until: Step;
+  /** The ids of the steps at which the operator can enter. */
+  readonly entries: readonly string[];
   /** Each has the id of the step that it undoes. */
   readonly steps: readonly HandStep[];
 }
 
-/** Null if the stage has no way back, as with a master that is lost or down. */
-export function stepsBack(plan: Plan, task: StageTask): StepsBack | null {
+/** Empty if the stage has no way back, as with a master that is lost or down. */
+export function stepsBack(plan: Plan, task: StageTask): readonly StepsBack[] {
   const { stage, stageState } = task;
-  if (predict(stageState).serving.length < stage.from.length) return null;
-  let found: StepsBack | null = null;
-  for (const [index, until] of stage.steps.entries()) {
-    const longer = canUndo(stage, until) ? provedFrom(plan, task, index + 1) : null;
-    const steps: readonly HandStep[] | null = longer && merged(longer, found?.steps ?? []);
-    if (steps === null) break;
-    found = { until, steps };
-    if (until.kind === 'install') break;
+  if (predict(stageState).serving.length < stage.from.length) return [];
+  const lists: StepsBack[] = [];
+  for (const [index, step] of stage.steps.entries()) {
+    const own = canUndo(stage, step) ? provedFrom(plan, task, index + 1) : null;
+    if (own === null) break;
+    const shared = merged(own, lists.at(-1)?.steps ?? []);
+    const earlier = shared === null ? [] : (lists.pop()?.entries ?? []);
+    lists.push({ entries: [...earlier, step.id], steps: shared ?? own });
+    if (step.kind === 'install') break;
   }
-  return found;
+  return lists;
 }
 
 /** The rules for Mesos' log. Its model starts with equal replicas, so it does not cover a master that returns. */
@@ -54,7 +63,11 @@ function oppositeKinds({ kind }: Step): readonly HandStep['kind'][] {
 }
 
 /** The way back after `count` steps, or null if it is not safe. */
-function provedFrom(plan: Plan, { stage, stageState, replicated }: StageTask, count: number): readonly HandStep[] | null {
+function provedFrom(
+  plan: Plan,
+  { stage, stageState, replicated }: StageTask,
+  count: number,
+): readonly HandStep[] | null {
   const done = stage.steps.slice(0, count);
   const last = at(done, count - 1);
   const { end } = playSteps(stageState, done);
@@ -66,14 +79,21 @@ function provedFrom(plan: Plan, { stage, stageState, replicated }: StageTask, co
     installed: true,
   }));
   const start: StageState = { ...end, from: ensemble, to: from, fresh: [], servers, serving: last.serving };
-  const { steps } = playSteps(start, done.toReversed().flatMap((step) => oppositeKinds(step).map((kind) => ({ ...step, kind }))));
+  const { steps } = playSteps(
+    start,
+    done.toReversed().flatMap((step) => oppositeKinds(step).map((kind) => ({ ...step, kind }))),
+  );
   const back: Stage = { ...stage, from: ensemble, ensemble: from, fresh: [], steps };
   const returning = missingFrom(ensemble, from);
   const leaders = last.serving.filter((leader) => predict({ ...end, leader }).leader === leader);
   const isSafe = [...new Set([last.leader, ...leaders])].every(
     (leader) =>
       proveStage(
-        { stage: back, stageState: { ...start, leader }, replicated: returning.length > 0 ? ['zookeeper'] : replicated },
+        {
+          stage: back,
+          stageState: { ...start, leader },
+          replicated: returning.length > 0 ? ['zookeeper'] : replicated,
+        },
         { faults: plan.proof.faults },
       ).verdict === 'safe',
   );
@@ -82,7 +102,11 @@ function provedFrom(plan: Plan, { stage, stageState, replicated }: StageTask, co
   // For the services, a master that returns is a new one.
   const asInstalls = steps.map((step): Step => (step.kind === 'start' ? { ...step, kind: 'install' } : step));
   const services = dependentSteps(
-    [...plan.stages.slice(0, stage.number - 1), { ...stage, steps: done }, { ...back, fresh: returning, steps: asInstalls }],
+    [
+      ...plan.stages.slice(0, stage.number - 1),
+      { ...stage, steps: done },
+      { ...back, fresh: returning, steps: asInstalls },
+    ],
     plan,
   ).slice(-steps.length - 1);
   const empty = last.kind === 'install' ? returning : [];
@@ -91,22 +115,34 @@ function provedFrom(plan: Plan, { stage, stageState, replicated }: StageTask, co
     const now = at(services, undone);
     const canRecover = now.running.filter((address) => !empty.includes(address)).length >= quorum;
     const state = playSteps(start, steps.slice(0, undone)).end;
-    return hostWords(stage, state.servers.map(exchanged), now.step.serving, canRecover ? votingAfter(now) : []);
+    return hostWords(
+      stage,
+      state.servers.map(exchanged),
+      now.step.serving,
+      canRecover ? votingAfter(now) : [],
+    );
   };
   const staying = addressesIn(from).filter((address) => !returning.includes(address));
   return steps.flatMap(({ id, kind, host }, index) => {
     // The function for `fence` stops the master too.
     if (kind === 'stop') return [];
     const words = wordsAfter(index);
+    const hiding = (all: HandStep['after'], hidden: readonly string[]): HandStep['after'] =>
+      stageHosts(stage).map((address, place) => (hidden.includes(address) ? 'any' : at(all, place)));
     // A start takes no vote away, and can be what the others lack. It only needs the new masters to be off.
-    const before = stageHosts(stage).map((address, place) =>
-      address === host || (kind === 'start' && addressesIn(from).includes(address)) ? 'any' : at(words, place),
-    );
-    const awaited = empty.includes(host) && words.filter(isVoting).length < quorum ? staying.slice(0, quorum) : [];
+    const before = hiding(words, kind === 'start' ? addressesIn(from) : [host]);
+    const awaited =
+      empty.includes(host) && words.filter(isVoting).length < quorum ? staying.slice(0, quorum) : [];
     const { early } = at(services, index + 1);
-    // If the others serve only with the new master, what they show depends on how far its installation came.
-    const known = kind === 'fence' && !words.some(isVoting) ? before.map(() => 'any' as const) : before;
-    return [{ id, kind, host, before: known, after: wordsAfter(index + 1), early, awaited, handOverQuorum: null }];
+    // An installation can have failed, so the others show what they did before it, or after it.
+    const known =
+      kind === 'fence'
+        ? (commonWords(before, hiding(at(forwardSteps(plan, stage, stageState), count - 1).before, [host])) ??
+          hiding(words, stageHosts(stage)))
+        : before;
+    return [
+      { id, kind, host, before: known, after: wordsAfter(index + 1), early, awaited, handOverQuorum: null },
+    ];
   });
 }
 
@@ -119,13 +155,16 @@ function merged(longer: readonly HandStep[], shorter: readonly HandStep[]): read
   const steps = longer.flatMap((step) => {
     const other = shorter.find(({ id }) => id === step.id) ?? step;
     const [before, after] = [commonWords(step.before, other.before), commonWords(step.after, other.after)];
-    return before && after ? [{ ...step, before, after, early: [...new Set([...step.early, ...other.early])] }] : [];
+    return before && after
+      ? [{ ...step, before, after, early: [...new Set([...step.early, ...other.early])] }]
+      : [];
   });
   return steps.length === longer.length ? steps : null;
 }
 
 function commonWords(one: HandStep['after'], other: HandStep['after']): HandStep['after'] | null {
-  const weaker = (word: HandStep['after'][number]): typeof word => (word === 'down' ? 'off' : withoutMesos(word));
+  const weaker = (word: HandStep['after'][number]): typeof word =>
+    word === 'down' ? 'off' : withoutMesos(word);
   if (one.map(weaker).join() !== other.map(weaker).join()) return null;
   return one.map((word, index) => (word === other[index] ? word : weaker(word)));
 }

@@ -35,6 +35,7 @@ has_list() { exhibitor "$1" config/get-state | grep -q "\"serversSpec\" *: *\"$2
 metrics() (p=$1; shift; for m; do { web "$m:$p/metrics/snapshot" 2>/dev/null; echo; } | tr -d '\\ "{}' | tr , '\n' | sed "s/^/$m /"; done)
 
 # fetch LIST: downloads the upgrade script. The bootstrap node still serves those of all earlier lists.
+# shellcheck disable=SC2015 # Each of the failures has this message.
 fetch() {
   curl -fsS -m 60 -o dcos_node_upgrade.sh "${URL:-}" &&
     curl -fsS -m 60 "${URL%/upgrade/*}/packages/dcos-config/$(grep -o 'dcos-config--setup_[0-9a-f]*' dcos_node_upgrade.sh | head -n 1).tar.xz" |
@@ -42,7 +43,7 @@ fetch() {
 }
 
 # stage NUMBER OLD NEW: the server lists are written as `1:10.0.0.1,2:10.0.0.2`.
-stage() { STAGE='' OLD=$2 NEW=$3; fetch "$NEW" && STAGE=$1 && echo OK; }
+stage() { STAGE='' BACK='' OLD=$2 NEW=$3; fetch "$NEW" && STAGE=$1 && echo OK; }
 hosts() { echo "$OLD,$NEW" | tr , '\n' | awk -F: 'seen[$2]++ == 0 { print $2 }'; }
 
 # on STEP HOST: refuses a line that was pasted into the wrong shell. Prints nothing otherwise.
@@ -50,5 +51,5 @@ on() {
   [ "${1%.*}" = "${STAGE:-}" ] || no "STOP: first run the line 'stage ${1%.*}' in this shell" || return
   { /opt/mesosphere/bin/detect_ip || PATH=$PATH:/sbin ip -o addr; } 2>/dev/null | grep -qwF "$2" || no "STOP: this line is for $2"
 }
-undo() { on "$@"; }
+undo() { [ "${BACK:-}" = yes ] || no 'STOP: this line gives the stage up. To do that, type BACK=yes' || return; on "$@"; }
 me() { /opt/mesosphere/bin/detect_ip; }

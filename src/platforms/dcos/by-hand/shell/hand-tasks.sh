@@ -6,6 +6,7 @@
 
 # A check that could not be executed leaves the status 0, and is listed under "error".
 # shellcheck disable=SC2086 # Splits the command.
+# shellcheck disable=SC2015 # Each of the failures has this message.
 node_checks() (out=$(sudo /opt/mesosphere/bin/dcos-shell $NODE_CHECKS 2>&1) && ! echo "$out" | grep -q '"error" *:' || no "$NODE_CHECKS: $out")
 healthy() { retry node_checks; }
 
@@ -20,6 +21,7 @@ not_in_apps() (
 
 # The upgrade script can end while the former process still answers.
 agent_process() { systemctl show -p MainPID dcos-mesos-slave dcos-mesos-slave-public | grep '=[1-9]'; }
+# shellcheck disable=SC2015 # Each of the failures has this message.
 registered() { p=$(agent_process) && [ "$p" != "$1" ] && metrics 5051 "$(me)" | grep -q ' slave/registered:1' || no 'the agent has not registered again'; }
 
 # update_agent STAGE
