@@ -100,7 +100,7 @@ function itemBlocks(item: ChecklistItem, index: number, items: readonly Checklis
     ...[item, ...wayBack].flatMap(typedBlocks),
     ...(planAgain === undefined
       ? []
-      : [paragraph('If another master leads, plan again:'), toType([planAgain])]),
+      : [toType([`# If another master leads, plan again: ${planAgain}`])]),
   ];
   // The lines of a step say what its title would, and steps with the same reason share it.
   if (item.commands[0]?.namesHost === true)

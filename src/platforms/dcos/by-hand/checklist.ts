@@ -229,7 +229,7 @@ function stepItem(site: DcosSite, stage: Stage, step: HandStep, index: number): 
     !storesOf(site).cockroach;
   return checklistItem(`${id} ${kind} ${host}`, {
     notes: compact([
-      `Why ${kind} now: ${reason}.`,
+      `Why: ${reason}.`,
       failureTolerance < 0 && 'ZooKeeper does not serve during this step. Do not pause.',
     ]),
     commands,
