@@ -98,9 +98,7 @@ function itemBlocks(item: ChecklistItem, index: number, items: readonly Checklis
     ...notes.map((note) => paragraph(inline(note))),
     ...(paste.length === 0 ? [] : [toType(paste)]),
     ...[item, ...wayBack].flatMap(typedBlocks),
-    ...(planAgain === undefined
-      ? []
-      : [toType([`# If another master leads, plan again: ${planAgain}`])]),
+    ...(planAgain === undefined ? [] : [toType([`# If another master leads, plan again: ${planAgain}`])]),
   ];
   // The lines of a step say what its title would, and steps with the same reason share it.
   if (item.commands[0]?.namesHost === true)

@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { quote } from '../../../src/remote/quote.js';
+import { superuser } from '../../../tools/dcos-lab/lab/lab-folder.js';
 import { onHost } from '../../../tools/dcos-lab/lab/lab-process.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { sweep } from '../../support/all-cases.js';
@@ -25,15 +26,17 @@ interface Line {
 }
 
 let lab: DcosLab;
+let version: string;
 let variant: 'open' | 'enterprise';
 /** What the operator has typed into each shell so far. */
 const typed = { functions: '', url: '', stage: '' };
 
-async function startLab(options: Pick<DcosLabOptions, 'config'>): Promise<void> {
+async function startLab(options: Partial<DcosLabOptions>): Promise<void> {
   const hosts = { masters: three, spares: [...five.slice(3), ...spares], privateAgents: [agent] };
   const security = variant === 'open' ? 'disabled' : 'permissive';
+  version = options.version ?? '1.9.10';
   lab = await dcosLab({
-    version: '1.9.10',
+    version,
     variant,
     security,
     profile: 'coreos',
@@ -53,7 +56,6 @@ async function type(host: string, text: string) {
 
 async function passes(host: string, text: string): Promise<void> {
   const end = await type(host, text);
-  console.log(new Date().toISOString(), host, text, '\n', end.stdout.slice(-900)); // DEBUG
   // The sample apps of the lab name a master. The operator finds that harmless.
   if (text.startsWith('not_in_apps') && end.status === 1 && /^172\./.test(end.stdout)) return;
   expect(end, `${host}: ${text}\n${end.stdout}`).toMatchObject({ status: 0, verdict: 'OK' });
@@ -115,7 +117,7 @@ async function checklistFor(
   await expect.poll(() => leaderOf(living), { timeout: 60_000 }).not.toBe('');
   const request = [
     '--dcos',
-    '1.9.10',
+    version,
     '--current',
     from.join(),
     '--target',
@@ -285,3 +287,46 @@ describe.skipIf(whyNoHosts() !== null)('Enterprise, with a password for Exhibito
 
   test('three masters become five', () => change(three, five));
 });
+
+describe.skipIf(whyNoHosts() !== null)(
+  'Enterprise 2.1 with strict security, on the stand-in for Mesos',
+  sweep,
+  () => {
+    beforeAll(() => {
+      variant = 'enterprise';
+      return startLab({
+        version: '2.1.2',
+        profile: 'centos7',
+        security: 'strict',
+        exhibitorTls: true,
+        mesos: 'stand-in',
+        spares: [spares[0]],
+      });
+    });
+    afterAll(() => lab.end());
+
+    test('the checks pass only with a token', async () => {
+      const [first = '', second = ''] = three;
+      const to = three.with(2, spares[0]);
+      const lines = await checklistFor(three, to);
+      const login = await lab.on(
+        first,
+        `curl -kfsS -d ${quote(JSON.stringify(superuser))} https://${first}/acs/api/v1/auth/login`,
+      );
+      typed.functions += `\nWAIT=60 TOKEN=${(JSON.parse(login) as { token: string }).token}`;
+      await follow(
+        lines.slice(
+          0,
+          lines.findIndex((line) => hostOf(line) !== undefined),
+        ),
+        to,
+      );
+      await passes(first, `certificates ${second}`);
+      await passes(agent, 'update_agent 1');
+      expect(await type(first, 'WAIT=0 TOKEN=; check old old old down')).toMatchObject({
+        status: 1,
+        verdict: expect.stringMatching(/^STOP: Mesos .* does not answer/) as string,
+      });
+    });
+  },
+);

@@ -15,7 +15,7 @@ unfence() { sudo systemctl enable dcos.target dcos-setup.service; ended $? "DC/O
 start_master() { unfence && sudo systemctl start --no-block dcos.target dcos-exhibitor; ended $? 'DC/OS has not started'; }
 
 # shellcheck disable=SC2086 # Splits the arguments.
-update_master() { fetch "$1" || return; sudo bash dcos_node_upgrade.sh $MASTER_OPTIONS; ended $? 'the upgrade script has failed'; }
+update_master() { fetch "$1" || return; sudo bash dcos_node_upgrade.sh $MASTER_OPTIONS; ended $? 'the upgrade has failed. Repeat it, or run start_master'; }
 
 is_empty() { sudo test ! -e /opt/mesosphere/active -a ! -e /var/lib/dcos/exhibitor -a ! -e /var/lib/dcos/mesos
   ended $? 'this host needs a new system with an empty disk: it could vote with old data'; }

@@ -11,7 +11,7 @@ ended() { if [ "$1" = 0 ]; then echo OK; else no "STOP: $2"; fi; }
 retry() (
   end=$(($(date +%s) + ${WAIT:-300})) last=
   until why=$("$@" 2>&1); do
-    [ "$(date +%s)" -lt "$end" ] || no "STOP: $why" || return
+    why=$(printf %s "$why" | tr '\n' ' ' | cut -c 1-600); [ "$(date +%s)" -lt "$end" ] || no "STOP: $why" || return
     [ "$why" = "$last" ] || echo "waiting: $why" >&2; last=$why; sleep 1
   done; echo OK
 )

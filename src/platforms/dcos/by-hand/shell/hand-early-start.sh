@@ -11,5 +11,5 @@ mesos_runs() { case $(systemctl show -p SubState dcos-mesos-master) in *=running
 start_early() (
   f=/var/lib/dcos/bootstrap/exhibitor_pid_stat; retry serves "$1" || return
   sudo sh -c "cp -p $f $f.new && t=\$(date -r /var/lib/dcos/exhibitor/zk.pid +%s%N) && printf %s \$t >$f.new && sync && mv $f.new $f"
-  ended $? "can't replace $f. Take the way back, and plan with --no-shortcuts" && retry mesos_runs
+  ended $? "can't replace $f. Go on with the check. If that stops too, take the way back, and plan with --no-shortcuts" && retry mesos_runs
 )
