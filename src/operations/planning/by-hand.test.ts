@@ -97,7 +97,7 @@ test('a master whose ZooKeeper is down is stopped before its id goes to another 
       lines: [expect.stringMatching(/fence_master$/)],
     },
   ]);
-  expect(text).toMatch(/fence_master\(\) \{ stop_master .*systemctl disable/);
+  expect(text).toMatch(/fence_master\(\) \{\s+stop_master .*\s+sudo systemctl disable/);
 });
 
 test('a refusal names the times that the checklist of each way has', async () => {
@@ -116,9 +116,10 @@ const runbook = {
   leader: undefined,
 };
 
-test('the five replacements of the runbook fit 400 lines, and each has a way back up to its installation', async () => {
+test('five replacements take 250 lines besides the functions, and each has a way back up to its installation', async () => {
   const { document, checklist, plan: planned, text } = await checklistFor(runbook);
-  expect(documentText(document, plainPalette).trimEnd().split('\n').length).toBeLessThanOrEqual(400);
+  const lines = documentText(document, plainPalette).trimEnd().split('\n');
+  expect(lines.length - (checklist.items[1]?.commands[0]?.lines.length ?? 0)).toBeLessThanOrEqual(250);
   expect(text).toContain('50 s without a leading Mesos master');
   const entries = checklist.items.flatMap(({ title, wayBack }) => (wayBack && title.match(/\d\.\d/g)) ?? []);
   const early = planned.stages.flatMap(({ steps }) =>
@@ -190,7 +191,7 @@ test.each(changes)(
   'each condition and each call has its function, which is safe to paste: %j',
   async (more) => {
     const { checklist, text } = await checklistFor(more);
-    const functions = checklist.items[0]?.commands[0]?.lines.join('\n') ?? '';
+    const functions = checklist.items[1]?.commands[0]?.lines.join('\n') ?? '';
     expect(functions).not.toMatch(/\bexit\b|\bset -|\t|<<|![^ =]/);
     const conditions = /^CONDITIONS='(.+?)'/m.exec(functions)?.[1]?.split(' ') ?? ['none'];
     const calls = (text.match(/(?<=^ +)(?:on|undo) \d.*/gm) ?? []).flatMap((line) => line.split(' && '));

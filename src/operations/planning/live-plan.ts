@@ -278,7 +278,7 @@ export function planRequested(
     serviceGate: live.serviceGate ?? namedDcos(request)?.bootstrapGate,
     // A person would have to set a route on each master, and remove it again.
     shortcuts: shortcuts?.filter(
-      (kind) => request.shortcuts && (request.byHand === undefined || kind !== 'unreachable-route'),
+      (name) => request.shortcuts && (request.byHand === undefined || name !== 'unreachable-route'),
     ),
     observers: (live.observers ?? []).map(({ id, address }) => ({ id, address })),
     ...(live.versions === undefined ? {} : { versions: live.versions }),

@@ -110,16 +110,17 @@ function itemBlocks(item: ChecklistItem, index: number, items: readonly Checklis
 
 /** A check continues the line of a step on the same host. Hosts with the same lines share them. */
 function typedBlocks({ commands, checks }: Pick<ChecklistItem, 'commands' | 'checks'>): readonly Block[] {
-  const groups: { readonly places: string[]; readonly namesHost: boolean; text: string }[] = [];
+  const groups: { readonly places: string[]; readonly namesHost: boolean; lines: readonly string[] }[] = [];
   for (const { on, lines, namesHost = false } of [...commands, ...checks]) {
-    const [last, text] = [groups.at(-1), lines.join('\n')];
-    if (last?.namesHost === true && last.places.includes(on)) last.text += ` && ${text}`;
-    else if (last?.text === text) last.places.push(on);
-    else groups.push({ places: [on], namesHost, text });
+    const last = groups.at(-1);
+    if (last?.namesHost === true && last.places.includes(on))
+      last.lines = [[...last.lines, ...lines].join(' && ')];
+    else if (last !== undefined && isDeepStrictEqual(last.lines, lines)) last.places.push(on);
+    else groups.push({ places: [on], namesHost, lines });
   }
-  return groups.flatMap(({ places, namesHost, text }) => [
+  return groups.flatMap(({ places, namesHost, lines }) => [
     ...(namesHost ? [] : [paragraph(`On ${formatList(places)}:`)]),
-    toType(text.split('\n')),
+    toType(lines),
   ]);
 }
 

@@ -57,7 +57,7 @@ async function type(host: string, text: string) {
 async function passes(host: string, text: string): Promise<void> {
   const end = await type(host, text);
   // The sample apps of the lab name a master. The operator finds that harmless.
-  if (text.startsWith('not_in_apps') && end.status === 1 && /^172\./.test(end.stdout)) return;
+  if (text.startsWith('not_in_apps') && end.status === 1 && end.stdout.startsWith('172.')) return;
   expect(end, `${host}: ${text}\n${end.stdout}`).toMatchObject({ status: 0, verdict: 'OK' });
 }
 
@@ -77,6 +77,10 @@ async function generate(text: string): Promise<string> {
   return /Node upgrade script URL: (\S+)/.exec(output)?.[1] ?? '';
 }
 
+const stopped = (reason: string) => ({
+  status: 1,
+  verdict: expect.stringMatching(`^STOP: .*${reason}`) as string,
+});
 const isGenerator = ({ label }: Line): boolean => label.includes('the bootstrap node');
 const isUndo = ({ text }: Line): boolean => text.startsWith('undo ');
 const hostOf = ({ text }: Line): string | undefined => /^(?:on|undo) \S+ (\S+)/.exec(text)?.[1];
@@ -222,10 +226,6 @@ describe.skipIf(whyNoHosts() !== null)('the jobs of the runbook, by the checklis
     const onAll = (text: string) => Promise.all(three.map((master) => lab.on(master, text)));
     const exhibitors = () => onAll('systemctl show -p MainPID dcos-exhibitor');
     const untouched = await exhibitors();
-    const stopped = (reason: string) => ({
-      status: 1,
-      verdict: expect.stringMatching(`^STOP: .*${reason}`) as string,
-    });
     const stops = async (reason: string): Promise<void> => {
       await expect
         .poll(() => type(first, `WAIT=0; ${before}`), { timeout: 60_000 })

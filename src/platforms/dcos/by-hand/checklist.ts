@@ -74,7 +74,7 @@ export function dcosChecklist(site: DcosSite, plan: Plan): Checklist {
   const allSteps = stages.flatMap(({ steps, back }) => [...steps, ...back.flatMap((list) => list.steps)]);
   return {
     assumptions: assumptionsOf(site),
-    items: [functionsItem(site, allSteps), rulesItem, ...items, ...dnsItems(plan)],
+    items: [rulesItem, functionsItem(site, allSteps), ...items, ...dnsItems(plan)],
   };
 }
 

@@ -46,7 +46,7 @@ const functionOf: Readonly<Record<GateConditionCode | MasterConditionCode, strin
   'mesos-replicas': 'mesos_replicas',
 };
 
-/** The lines to paste for a checklist with these steps. The inputs of a file share one line. */
+/** The lines to paste for a checklist with these steps. */
 export function handFunctions(
   site: Pick<DcosCluster, 'dcos'>,
   steps: readonly HandStep[],
@@ -72,7 +72,6 @@ export function handFunctions(
     steps.some(({ handOverQuorum }) => handOverQuorum !== null) ? handOver({}) : [],
     steps.some(({ awaited }) => awaited.length > 0) ? emptyReplica({}) : [],
   )
-    .replaceAll(/(?<=^[A-Z_]+=.*)\n(?=[A-Z_]+=)/gm, ' ')
     .split('\n')
     .filter((line) => line !== '');
 }

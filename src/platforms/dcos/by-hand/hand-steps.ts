@@ -34,7 +34,7 @@ export interface HandStep {
   readonly handOverQuorum: number | null;
 }
 
-/** The old masters, and then the new ones, as `hosts` in hand-basics.sh prints them. */
+/** The old masters, and then the new ones, as `stage_hosts` in hand-basics.sh prints them. */
 export function stageHosts({ from, ensemble }: Stage): readonly Address[] {
   return [...new Set([...addressesIn(from), ...addressesIn(ensemble)])];
 }

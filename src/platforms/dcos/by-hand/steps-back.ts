@@ -16,6 +16,7 @@ import { proveStage, type StageTask } from '../../../planner/verify/verify-plan.
 import {
   forwardSteps,
   type HandStep,
+  type HostWord,
   hostWords,
   isVoting,
   stageHosts,
@@ -111,7 +112,7 @@ function provedFrom(
   ).slice(-steps.length - 1);
   const empty = last.kind === 'install' ? returning : [];
   const quorum = quorumOf(from.length);
-  const wordsAfter = (undone: number): HandStep['after'] => {
+  const wordsAfter = (undone: number): readonly HostWord[] => {
     const now = at(services, undone);
     const canRecover = now.running.filter((address) => !empty.includes(address)).length >= quorum;
     const state = playSteps(start, steps.slice(0, undone)).end;
@@ -127,7 +128,7 @@ function provedFrom(
     // The function for `fence` stops the master too.
     if (kind === 'stop') return [];
     const words = wordsAfter(index);
-    const hiding = (all: HandStep['after'], hidden: readonly string[]): HandStep['after'] =>
+    const hiding = (all: readonly HostWord[], hidden: readonly string[]): readonly HostWord[] =>
       stageHosts(stage).map((address, place) => (hidden.includes(address) ? 'any' : at(all, place)));
     // A start takes no vote away, and can be what the others lack. It only needs the new masters to be off.
     const before = hiding(words, kind === 'start' ? addressesIn(from) : [host]);
@@ -162,9 +163,11 @@ function merged(longer: readonly HandStep[], shorter: readonly HandStep[]): read
   return steps.length === longer.length ? steps : null;
 }
 
-function commonWords(one: HandStep['after'], other: HandStep['after']): HandStep['after'] | null {
-  const weaker = (word: HandStep['after'][number]): typeof word =>
-    word === 'down' ? 'off' : withoutMesos(word);
+function commonWords(one: readonly HostWord[], other: readonly HostWord[]): readonly HostWord[] | null {
   if (one.map(weaker).join() !== other.map(weaker).join()) return null;
   return one.map((word, index) => (word === other[index] ? word : weaker(word)));
+}
+
+function weaker(word: HostWord): HostWord {
+  return word === 'down' ? 'off' : withoutMesos(word);
 }

@@ -1,4 +1,5 @@
-# The gate of a run, for a person. `check` takes one word for each host of the stage: see `HostWord` in hand-steps.ts.
+# The gate of a run, for a person. `check` takes one word for each host of the stage: see `HostWord` in
+# hand-steps.ts. The conditions run within `check_once`, and share its variables.
 
 . ./hand-basics.sh
 : "${CONDITIONS?}" # The names of the functions that must all pass.
@@ -6,81 +7,124 @@
 : "${REGISTRY?}"   # it has read its registry,
 : "${RECOVERED?}"  # and its replica votes.
 
-# those PATTERN: the hosts with such a word.
-those() { echo "$state" | sed -rn "s/ ($1)\$//p"; }
-count() { those "$1" | grep -c .; }
-with() { echo "$mesos" | sed -rn "s, $1:1(\.0*)?\$,,p"; }
-zxid() { zk "$1" srvr | sed -n 's/^Zxid: //p' | grep .; }
+# planned_as PATTERN: the hosts with such a word.
+planned_as() { echo "$planned" | sed -rn "s/ ($1)\$//p"; }
+count_planned() { planned_as "$1" | grep -c .; }
+is_planned() { planned_as "$2" | grep -qxF "$1"; }
 
-# Status 7 of curl is a refused connection, and 28 is silence.
+# hosts_reporting METRIC: the hosts on which it is 1.
+hosts_reporting() { echo "$metrics" | sed -rn "s, $1:1(\.0*)?\$,,p"; }
+zxid_of() { ask_zk "$1" srvr | sed -n 's/^Zxid: //p' | grep .; }
+
+# Sets `leader`. Status 7 of curl is a refused connection.
 zk_roles() {
-  for m in $(those '(old|new|down|off).*'); do
-    case $(zk "$m" srvr; echo "=$?") in
-      *'Mode: follower'*) is=serves w=$serving ;; *Mode:*) is=leads w=$serving leader="${leader:+$leader }$m" ;;
-      *'not currently'*) is='has no quorum' w='.*-waits' ;; '=7') is='is down' w='down|off.*' ;; *) is='does not answer' w='off.*' ;;
+  for host in $(stage_hosts); do
+    case $(ask_zk "$host" srvr || echo "status $?") in
+      *'Mode: follower'*) seen=serves fitting=$serving ;;
+      *Mode:*) seen=leads fitting=$serving leader="${leader:+$leader }$host" ;;
+      *'not currently'*) seen='has no quorum' fitting='.*-waits' ;;
+      'status 7') seen='is down' fitting='down|off.*' ;;
+      *) seen='does not answer' fitting='off.*' ;;
     esac
-    those "$w" | grep -qxF "$m" || no "ZooKeeper on $m $is, against the plan. See journalctl -u dcos-exhibitor there" || return
+    is_planned "$host" "$fitting|any" ||
+      refuse "ZooKeeper on $host $seen, against the plan. See journalctl -u dcos-exhibitor there" || return
   done
 }
 
-# The request is that for a session, which a quorum must write. It needs no ACL, and the session ends after 4 s.
-# Followers show the epoch of a new leader only after a write.
-zk_in_sync() {
-  [ "$(count "$serving")" -gt 0 ] || return 0
-  for m in $(those any); do zk "$m" srvr | grep -q 'Mode: leader' && leader="${leader:+$leader }$m"; done
-  [ "$(echo "$leader" | wc -w)" = 1 ] || no "ZooKeeper needs one leader, and has: ${leader:-none}" || return
-  n=$(zk "$leader" mntr | awk '/state.standalone/ { print 1 } /zk_synced_followers/ { print $2 + 1 }')
-  [ "${n:-0}" -ge "$(count "$serving")" ] && [ "$n" -le "$(count "$running")" ] || no "$leader counts ${n:-no} servers in sync" || return
-  zk "$leader" srvr | grep -qE '^Outstanding: ([0-9]{1,2}|100)$' || no "$leader has many open requests" || return
-  [ "$(printf '\0\0\0\54%44s' '' | tr ' ' '\0' | curl -sN -m 2 --noproxy '*' "telnet://$leader:2181" | wc -c)" -gt 8 ] &&
-    z=$(zxid "$leader") || no "ZooKeeper on $leader confirms no write" || return
-  for m in $(those "$serving"); do
-    y=$(zxid "$m") && [ $((y >= z && y >> 32 == z >> 32)) = 1 ] || no "the zxid of $m does not match that of $leader" || return
-  done
-}
-
-# ZooKeeper 3.4 does not report its list, and reports its id only while it serves.
+# ZooKeeper 3.4 does not report its list, and reports its id only while it serves with others.
 zk_lists() {
-  for m in $(those '(old|new).*'); do
-    list=$OLD; those 'new.*' | grep -qxF "$m" && list=$NEW; has_list "$m" "$list" || return
-    those '.*-waits' | grep -qxF "$m" || [ "$list" = "1:$m" ] ||
-      echo ",$list," | grep -qF ",$(zk "$m" conf | sed -n 's/^serverId=//p'):$m," || no "$m does not report its id of $list" || return
+  for host in $(planned_as '(old|new).*'); do
+    if is_planned "$host" 'new.*'; then list=$NEW; else list=$OLD; fi
+    has_list "$host" "$list" || return
+    if is_planned "$host" '.*-waits' || [ "$list" = "1:$host" ]; then continue; fi
+    id=$(ask_zk "$host" conf | sed -n 's/^serverId=//p')
+    echo ",$list," | grep -qF ",$id:$host," || refuse "$host does not report its id of $list" || return
+  done
+}
+
+# Asks for a session, which a quorum must write. That needs no ACL, and the session ends after 4 s.
+open_session() { printf '\0\0\0\54%44s' '' | tr ' ' '\0' | curl -sN -m 2 --noproxy '*' "telnet://$1:2181"; }
+
+# Sets `epoch`. Followers show the epoch of a new leader only after a write.
+zk_in_sync() {
+  [ "$(count_planned "$serving")" -gt 0 ] || return 0
+  [ "$(echo "$leader" | wc -w)" = 1 ] || refuse "ZooKeeper needs one leader, not: ${leader:-none}" || return
+  synced=$(ask_zk "$leader" mntr | awk '/state.standalone/ { print 1 } /synced_followers/ { print $2 + 1 }')
+  [ "${synced:-0}" -ge "$(count_planned "$serving")" ] && [ "$synced" -le "$(count_planned "$running")" ] ||
+    refuse "$leader counts ${synced:-no} servers in sync" || return
+  ask_zk "$leader" srvr | grep -qE '^Outstanding: ([0-9]{1,2}|100)$' ||
+    refuse "$leader has many open requests" || return
+  [ "$(open_session "$leader" | wc -c)" -gt 8 ] && written=$(zxid_of "$leader") ||
+    refuse "ZooKeeper on $leader confirms no write" || return
+  epoch=$((written >> 32))
+  for host in $(planned_as "$serving"); do
+    zxid=$(zxid_of "$host") && [ $((zxid >= written && zxid >> 32 == epoch)) = 1 ] ||
+      refuse "the zxid of $host does not match that of $leader" || return
   done
 }
 
 # Without an overlay network, no master has that log.
 mesos_logs() {
-  for m in $(those 'old|new'); do
-    echo "$mesos" | grep -q "^$m $RECOVERED:" || no "Mesos on $m does not answer. See journalctl -u dcos-mesos-master there" || return
-    for log in "$RECOVERED" $(echo "$mesos" | grep -o 'overlay/.*log/recovered' | sort -u); do
-      with "$log" | grep -qxF "$m" || no "the replica of Mesos on $m can't vote: $log is not 1" || return; done
+  for host in $(planned_as "$voting"); do
+    echo "$metrics" | grep -q "^$host $RECOVERED:" ||
+      refuse "Mesos on $host does not answer. See journalctl -u dcos-mesos-master there" || return
+    for log in "$RECOVERED" $(echo "$metrics" | grep -o 'overlay/.*log/recovered' | sort -u); do
+      hosts_reporting "$log" | grep -qxF "$host" ||
+        refuse "the replica of Mesos on $host can't vote: $log is not 1" || return
+    done
   done
 }
 
 mesos_leader() {
-  m=$(with "$ELECTED"); [ "$(count 'old|new')" -gt 0 ] || return 0
-  [ "$(echo "$m" | wc -w)" = 1 ] || no "Mesos needs one leader, and has: ${m:-none}" || return
-  echo "$mesos" | grep -q "^$m $REGISTRY:" || no "Mesos on $m leads without its registry. If that lasts, run there: sudo systemctl restart dcos-mesos-master"
+  [ "$(count_planned "$voting")" -gt 0 ] || return 0
+  host=$(hosts_reporting "$ELECTED")
+  [ "$(echo "$host" | wc -w)" = 1 ] || refuse "Mesos needs one leader, not: ${host:-none}" || return
+  echo "$metrics" | grep -q "^$host $REGISTRY:" || refuse "Mesos on $host leads without its registry." \
+    'If that lasts, run there: sudo systemctl restart dcos-mesos-master'
 }
 
-# Only if Mesos must run on all hosts that run. Mesos 1.2 has no metric for this, and strict security hides the znodes.
+# Only if Mesos must run on all hosts that run. Mesos 1.2 has no metric for this, and strict security hides
+# the znodes.
 mesos_replicas() {
-  [ -n "$leader" ] && [ "$(count '.*-.*|any')" = 0 ] || return 0
-  n=$(echo "$mesos" | sed -n 's,.* registrar/log/ensemble_size:\([0-9]*\).*,\1,p' | sort -u)
-  [ -n "$n${TOKEN:-}" ] || n=$(exhibitor "$leader" 'explorer/node?key=/mesos/log_replicas' | grep -o 'log_replicas/[0-9]' | wc -l)
-  [ -z "$n" ] || [ "$n" = "$(count 'old|new')" ] || no "Mesos has $n replicas, not $(count 'old|new')"
+  [ -n "$leader" ] && [ "$(count_planned '.*-.*|any')" = 0 ] || return 0
+  replicas=$(echo "$metrics" | sed -n 's,.* registrar/log/ensemble_size:\([0-9]*\).*,\1,p' | sort -u)
+  if [ -z "$replicas" ]; then
+    [ -z "${TOKEN:-}" ] || return 0
+    nodes=$(ask_exhibitor "$leader" 'explorer/node?key=/mesos/log_replicas')
+    replicas=$(echo "$nodes" | grep -o 'log_replicas/[0-9]' | wc -l)
+  fi
+  [ "$replicas" = "$(count_planned "$voting")" ] || refuse "Mesos has $replicas replicas, against the plan"
 }
 
 # Prints ZooKeeper's epoch if all conditions hold, and otherwise the first one that does not.
-look() (
-  [ -n "${STAGE:-}" ] && [ "$(hosts | wc -l)" = $# ] || no 'this check is not for the stage of this shell' || return
-  state=$(for m in $(hosts); do echo "$m $1"; shift; done) serving='(old|new)(-zk)?' running='(old|new).*|any' leader='' z=0
-  mesos=$(for m in $(those "$running"); do metrics 5050 "$m"; done)
-  for condition in $CONDITIONS; do $condition || return; done; echo "epoch $((z >> 32))"
+check_once() (
+  [ -n "${STAGE:-}" ] && [ "$(stage_hosts | wc -l)" = $# ] ||
+    refuse 'this check is not for the stage of this shell' || return
+  voting='old|new' serving='(old|new)(-zk)?' running='(old|new).*|any'
+  leader='' epoch=none
+  planned=$(for host in $(stage_hosts); do echo "$host $1" && shift; done)
+  metrics=$(for host in $(planned_as "$running"); do metrics_of "$host" 5050; done)
+  for condition in $CONDITIONS; do
+    $condition || return
+  done
+  echo "epoch $epoch"
 )
-twice() (s=$1; shift; a=$(look "$@") || no "$a" || return; sleep "$s"; b=$(look "$@"); [ "$a" = "$b" ] || no "changed after $a: $b")
-check() { retry look "$@"; }
+
+check_twice() (
+  seconds=$1
+  shift
+  first=$(check_once "$@") || refuse "$first" || return
+  sleep "$seconds"
+  second=$(check_once "$@")
+  [ "$first" = "$second" ] || refuse "changed after $first: $second"
+)
+
+check() { retry check_once "$@"; }
 
 # steady SECONDS WORD...: the check passes twice, without an election in between.
-steady() { retry twice "$@"; }
-leads() { zk "$1" srvr | grep -qE 'Mode: (leader|standalone)'; ended $? "$1 does not lead ZooKeeper"; }
+steady() { retry check_twice "$@"; }
+
+leads() {
+  ask_zk "$1" srvr | grep -qE 'Mode: (leader|standalone)'
+  verdict $? "$1 does not lead ZooKeeper"
+}
