@@ -41,9 +41,6 @@ async function expand(lab: DcosLab, ...options: readonly string[]): Promise<stri
   const { status, out, err } = await keepingRegistry(lab, all, [], () =>
     lab.cli('apply', plan, '--yes', '--confirm', 'test', '--ignore', 'audit', '--output', 'json'),
   );
-  (await import('node:child_process')).execSync(
-    `mkdir -p /tmp/keep/slow; cp -a ${lab.home}/runs /tmp/keep/slow/${Date.now()}`,
-  ); //TMP
   expect(status, err).toBe(0);
   const histories = await mesosHistory(lab, all);
   const startsWithFive = (hosts: readonly string[]): number[] =>

@@ -108,7 +108,7 @@ const rulesItem = checklistItem('How to follow the stages', {
   notes: [
     'Run one line at a time, on the host that it names. Go on only if its output ends with OK. A check waits up to 5 minutes. After STOP, correct the cause, and repeat the line from the function that stopped.',
     'A check has one word for each master, the joining ones last. "old" or "new" is its server list. With "-zk" its Mesos needs a later step, and with "-waits" its ZooKeeper too. "down" and "off" do not run.',
-    'To give a stage up, type BACK=yes on each master. Take the way back from the last step that has acted, without the lines of later steps. Before an update_master in it, and in any case at its end, run the generator with the former master_list, and set URL again. From a step without a way back, repair what fails, finish the stage, and plan the opposite change.',
+    'To give a stage up, type BACK=yes on each master. Take the way back from the last step that has acted, without the lines of later steps. Before an update_master in it, and in any case at its end, run the generator with the former master_list, and set URL again. Then run healthy on each master. From a step without a way back, repair what fails, finish the stage, and plan the opposite change.',
     'The update of an agent ends the tasks of frameworks that do not checkpoint. The runbook suggests a pause of 15 minutes before the agents, and of an hour after them.',
   ],
 });

@@ -4,11 +4,21 @@
 : "${NODE_CHECKS?}"   # The command for the health checks, in /opt/mesosphere/bin.
 : "${AGENT_OPTIONS?}" # The arguments of dcos_node_upgrade.sh on an agent.
 
+# Only the journal shows a leader whose write hangs: see read-registrar.sh. An agent has no such process.
+mesos_writes() (
+  pid=$(systemctl show -p MainPID dcos-mesos-master | cut -d= -f2)
+  last=$(sudo journalctl -q -r -n 20000 -o cat -u dcos-mesos-master "_PID=$pid" |
+    grep -aE -m 1 ' registrar.cpp:.*(attempting to update|Successfully updated|Registrar aborting)')
+  case $last in '' | *Successfully*) return 0 ;; esac
+  refuse 'a write of Mesos hangs. If that lasts, run here: sudo systemctl restart dcos-mesos-master'
+)
+
 # A check that could not be executed leaves the status 0, and is listed under "error".
 node_checks() (
   # shellcheck disable=SC2086 # Splits the command.
   output=$(sudo /opt/mesosphere/bin/dcos-shell $NODE_CHECKS 2>&1) || refuse "$NODE_CHECKS: $output" || return
-  ! echo "$output" | grep -q '"error" *:' || refuse "$NODE_CHECKS: $output"
+  ! echo "$output" | grep -q '"error" *:' || refuse "$NODE_CHECKS: $output" || return
+  mesos_writes
 )
 
 healthy() { retry node_checks; }
