@@ -35,7 +35,7 @@ test('after two restarts without effect, the run takes no further step and names
   const { end, restarts, trial } = await runWith(3, 3);
   expect(end).toMatchObject({
     kind: 'stopped',
-    failure: { next: expect.arrayContaining(['restart Mesos']) },
+    failure: { next: expect.arrayContaining(['restart Mesos']) as unknown },
   });
   expect([restarts.length, done(trial).length]).toEqual([2, 3]);
   expect((await trial.resume()).kind).toBe('finished');

@@ -53,7 +53,7 @@ export function dependentToleranceWords({ services, writes, members }: ClusterSt
       return { tone: 'warn', text: `Perhaps tolerates no failure: it is unknown whether ${service} works.` };
     case 'yes': {
       const isWeaker = members.some(
-        ({ address, mode }) => mode !== null && findings.some(({ host }) => host === address),
+        ({ address, mode }) => mode !== null && findings.some(({ host }) => (host ?? address) === address),
       );
       return isWeaker && failureTolerance === 0
         ? { tone: 'warn', text: `Tolerates no failure: the next one can stop ${service}.` }

@@ -239,6 +239,8 @@ describe.skipIf(whyNoHosts() !== null)('the jobs of the runbook, by the checklis
     expect(await type(last, textOf('undo 1.1'))).toMatchObject(stopped('BACK=yes'));
     expect(await type(last, 'update_master "$OLD"')).toMatchObject(stopped('URL gives no script'));
     expect(await type(last, 'install_master')).toMatchObject(stopped('empty disk'));
+    expect(await type(spares[2], textOf(`on 1.3 ${spares[2]}`))).toMatchObject(stopped('against the plan'));
+    expect(await type(spares[2], 'may_install new old old down')).toMatchObject(stopped('does not report'));
 
     // With a quorum of 4, no replica recovers, and no leader reads its registry.
     const settings = '/etc/mesosphere/mesos/master.env';

@@ -50,8 +50,21 @@ test.each<[string, State[], string, number, RegExp]>([
   ['a stuck leader', [stuck, votes, votes], 'failing', 0, /systemctl restart dcos-mesos-master` on zk1/],
   ['an empty replica', [leads, empty, votes], 'at-risk', 0, /registrar log has not recovered on zk2/],
   ['an empty overlay', [leads, votes, { ...votes, 'overlay/log/recovered': 0 }], 'at-risk', 0, /overlay log/],
-  ['a stopped master', [leads, 'refused', votes], 'at-risk', 0, /the next one can stop Mesos/],
+  [
+    'a stopped master',
+    [leads, 'refused', votes],
+    'at-risk',
+    0,
+    /the next one can stop Mesos.*systemctl start dcos-mesos-master/,
+  ],
   ['an idle leader without a quorum', [leads, empty, 'refused'], 'failing', 0, /Mesos has no quorum/],
+  [
+    'a fourth replica',
+    [{ ...leads, 'registrar/log/ensemble_size': 4 }, votes, votes],
+    'at-risk',
+    0,
+    /4 replicas/,
+  ],
   ['no leader', [votes, votes, votes], 'failing', 0, /no Mesos master is elected/],
   ['two leaders', [leads, leads, votes], 'failing', 0, /elected: zk1, zk2/],
   ['no master runs', ['refused', 'refused', 'refused'], 'failing', 0, /Mesos has no quorum/],
@@ -66,6 +79,6 @@ test.each<[string, State[], string, number, RegExp]>([
 test('the inventory does not ask a leader without its registry for the agents', async () => {
   expect(await findMesosLeader(masters, asking([votes, leads, votes]))).toMatchObject({ address: 'zk2' });
   expect(await findMesosLeader(masters, asking([votes, stuck, votes]))).toEqual({
-    reason: expect.stringMatching(/zk2: .*not read its registry/),
+    reason: expect.stringMatching(/zk2: .*not read its registry/) as unknown,
   });
 });

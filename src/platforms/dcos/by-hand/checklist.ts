@@ -27,6 +27,7 @@ import { forwardSteps, type HandStep, isServing, isVoting } from './hand-steps.j
 import { planAgainCommand } from './plan-again.js';
 import { checkCall, guardedLine, okCheck, stepCommands } from './step-commands.js';
 import { type StepsBack, stepsBack } from './steps-back.js';
+import { usualGate } from '../../../planner/shortcuts.js';
 
 /** What the commands depend on. `bootstrap` is null without a cluster file. */
 export interface DcosSite extends Pick<DcosCluster, 'dcos'> {
@@ -129,6 +130,10 @@ function preparationItems(site: DcosSite, plan: Plan, stage: Stage): readonly Ch
     isFirst &&
       gone.length > 0 &&
       `Make sure that ${formatList(gone)} can never start again with the old disk.`,
+    isFirst &&
+      plan.down.length > 0 &&
+      usualGate(plan) === 'all' &&
+      'While a master is missing, Mesos can’t start on one that was restarted or installed since. Until the last installation, add "-zk" to its word in the checks; to each "old" and "new" if Mesos has no quorum.',
     wiped.length > 0 && reinstallNote(wiped),
     handover?.stage === stage &&
       `No master of the start serves from step ${handover.lastStep.id} on. Go on only when DNS names, load balancers and clients know the new masters. This connection string is valid until the end: ${lastingConnectionString(plan)}`,

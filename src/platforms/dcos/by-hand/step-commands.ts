@@ -44,6 +44,7 @@ export function stepCommands(
   const calls = compact<readonly [Address, string]>([
     before.some((word) => word !== 'any') && [witness, gateCall(stage, step)],
     handOverQuorum !== null && [host, `hand_over ${handOverQuorum}`],
+    kind === 'install' && [host, ['may_install', ...before].join(' ')],
     awaited.length > 0 && [host, ['mesos_after', ...awaited].join(' ')],
     kind === 'update' && before[hosts.indexOf(host)] === 'off' && [host, 'unfence'],
     [host, actionCall(kind, listOf(host))],

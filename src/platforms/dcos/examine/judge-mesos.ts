@@ -7,6 +7,7 @@ import {
   mesosHealth,
   mesosLogRemedy,
   mesosFaultWords,
+  replicaRemedy,
 } from '../observe/services/mesos-health.js';
 import type { MasterAnswers } from './judge-ensemble.js';
 
@@ -96,7 +97,14 @@ function replicaFindings(
   const finding = (host: string, count: number, text: string): readonly MesosFinding[] =>
     count === expected
       ? []
-      : [{ host, seen: `${text}, expected ${expected}`, isExplained: isBlocked && count < expected }];
+      : [
+          {
+            host,
+            seen: `${text}, expected ${expected}`,
+            isExplained: isBlocked && count < expected,
+            remedy: replicaRemedy,
+          },
+        ];
   return [
     ...answers.flatMap(({ address, mesos }) => {
       const size = mesos.kind === 'answered' ? mesos.value.registrar.ensembleSize : null;

@@ -124,6 +124,26 @@ check() { retry check_once "$@"; }
 # steady SECONDS WORD...: the check passes twice, without an election in between.
 steady() { retry check_twice "$@"; }
 
+# Exhibitor names the hosts of its list without a password, but over TLS only to a master.
+public_lists() {
+  for host in $(planned_as '(old|new).*'); do
+    if is_planned "$host" 'new.*'; then list=$NEW; else list=$OLD; fi
+    if ! status=$(curl -fs -m 30 --noproxy '*' "http://$host:8181/exhibitor/v1/cluster/status"); then
+      [ "${CHECKED:-}" = "$STAGE" ] && continue
+      refuse "Exhibitor on $host was not read. If it uses TLS, and the line before this one has just" \
+        "ended with OK, type CHECKED=$STAGE" || return
+    fi
+    seen=$(echo "$status" | grep -o '"hostname" *: *"[^"]*' | sed 's/.*"//' | grep -n . | tr '\n' ,)
+    [ "$seen" = "$list," ] || refuse "Exhibitor on $host does not report $list" || return
+  done
+}
+
+# may_install WORD...: the part of `check` that needs no DC/OS on this host. An installation before its turn
+# would give two servers one id, or split the ensemble.
+may_install() (
+  WAIT=0 CONDITIONS='zk_roles public_lists' check "$@"
+)
+
 leads() {
   ask_zk "$1" srvr | grep -qE 'Mode: (leader|standalone)'
   verdict $? "$1 does not lead ZooKeeper"

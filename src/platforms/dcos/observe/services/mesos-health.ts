@@ -66,8 +66,11 @@ export function mesosFaultWords({ kind, seen }: MesosFault): string {
 }
 
 export function mesosLogRemedy(where: string): string {
-  return `read \`journalctl -u dcos-mesos-master\` on ${where}, and wait until its replicated logs have recovered`;
+  return `read \`journalctl -u dcos-mesos-master\` on ${where}. If the unit is stopped, run \`systemctl start dcos-mesos-master\`. Its logs recover once a quorum of Mesos masters runs`;
 }
+
+export const replicaRemedy =
+  'let Mesos run on each master, and on no other host. The znodes in /mesos/log_replicas name the hosts, and outlive them by 10 s';
 
 export function electionRemedy(election: MesosElection): string {
   return election.kind === 'stuck'

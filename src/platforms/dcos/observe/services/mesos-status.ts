@@ -11,6 +11,7 @@ import {
   type MesosFault,
   mesosLogRemedy,
   mesosFaultWords,
+  replicaRemedy,
 } from './mesos-health.js';
 
 type MesosStatus = NonNullable<ServiceStatus['dependent']>;
@@ -25,13 +26,14 @@ export function mesosStatus(answers: MesosAnswers): MesosStatus {
   const whole = findingsOfWhole(health, quorum);
   const works =
     whole.length === 0 ? 'yes' : whole.some(({ effect }) => effect === 'outage') ? 'no' : 'unknown';
+  const surplus = surplusFindings(answers);
   const sound = voters.filter((voter) => faults.every(({ host }) => host !== voter));
   return {
     service: 'Mesos',
     works,
     leader: election.kind === 'leads' ? election.master : null,
-    failureTolerance: works === 'yes' ? Math.max(0, sound.length - quorum) : 0,
-    findings: [...whole, ...faults.map(findingOfMaster)],
+    failureTolerance: works === 'yes' && surplus.length === 0 ? Math.max(0, sound.length - quorum) : 0,
+    findings: [...whole, ...surplus, ...faults.map(findingOfMaster)],
   };
 }
 
@@ -55,6 +57,16 @@ function findingsOfWhole({ election, voters, faults }: MesosHealth, quorum: numb
   if (election.kind === 'leads' && voters.length >= quorum) return [];
   const seen = `it is unknown whether Mesos has a ${isLeaderUnread ? 'leader' : 'quorum'}`;
   return [{ effect: 'unchecked', host: null, seen, remedy: 'stop no master until the others answer' }];
+}
+
+/** With a replica too many, two quorums can lack a common replica. Mesos 1.2 does not count its replicas. */
+function surplusFindings(answers: MesosAnswers): readonly MesosFinding[] {
+  const counts = [...answers.values()].map((answer) =>
+    answer.kind === 'answered' ? (answer.value.registrar.ensembleSize ?? 0) : 0,
+  );
+  const most = Math.max(0, ...counts);
+  const seen = `Mesos counts ${most} replicas of its log for ${countWords(answers.size, 'master')}`;
+  return most > answers.size ? [{ effect: 'risk', host: null, seen, remedy: replicaRemedy }] : [];
 }
 
 function findingOfMaster(fault: MesosFault): MesosFinding {

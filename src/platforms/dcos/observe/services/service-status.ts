@@ -53,14 +53,17 @@ export async function serviceStatus(
     ),
     registrations(hosts, access, signalFor),
   ]);
-  const unregistered = agents.filter((_, index) => registered[index] !== true);
+  const dependent = mesosStatus(new Map(services.map(({ address, mesos }) => [address, mesos])));
+  // An agent can still believe in a leader that has ended.
+  const hasNoLeader = dependent.works === 'no' && dependent.leader === null;
+  const unregistered = agents.filter((_, index) => hasNoLeader || registered[index] !== true);
   const [listed, count] = [agents.length, agents.length - unregistered.length];
   return {
     members: services.map(({ address, exhibitor, mesos }) => ({
       address,
       states: { exhibitor, mesos: mesos.kind === 'answered' ? mesosCell(mesos.value) : null },
     })),
-    dependent: mesosStatus(new Map(services.map(({ address, mesos }) => [address, mesos]))),
+    dependent,
     registrations: listed === 0 ? [] : [{ hosts: 'agents', listed, registered: count, unregistered }],
     refusals: trouble === null ? [] : [{ service: 'Mesos', reason: trouble.reason }],
   };
