@@ -167,7 +167,7 @@ function auditItems(site: DcosSite, { from, to, down }: Plan): readonly Checklis
 }
 
 function reinstallNote(hosts: readonly Address[]): string {
-  return `Save the keys and your own files from ${formatList(hosts)}. Then install a new system with an empty disk there, at the same address.`;
+  return `Save the keys and your own files from ${formatList(hosts)}, unless the disk is lost. Then install a new system with an empty disk there, at the same address.`;
 }
 
 /** The order of a stage is proved from this state, and for this leader. */
@@ -216,7 +216,7 @@ function reinstallItems({ from }: Stage, { id, kind, host }: HandStep): readonly
   if (kind !== 'install' || !addressesIn(from).includes(host)) return [];
   const notes = [
     reinstallNote([host]),
-    'That ends the way back. Repeat the functions, URL and the line "stage" there.',
+    'There is no way back from here. Repeat the functions, URL and the line "stage" there.',
   ];
   return [
     checklistItem(`Before ${id}: ${host} must be empty`, { notes, checks: [okCheck(host, 'is_empty')] }),
@@ -271,6 +271,10 @@ function itemsAfter(site: DcosSite, stage: Stage): readonly ChecklistItem[] {
     : compact(['same_id', hasSharedSecret(site) && 'same_secret']);
   const checks = [
     okCheck('each master of the new list', 'healthy', ...names.map((name) => `${name} ${other}`)),
+    // No other host can see that a fence was left out.
+    ...stage.steps
+      .filter(({ kind, host }) => kind === 'fence' && !masters.includes(host))
+      .map(({ host }) => okCheck(`${host}, unless it is switched off`, 'is_fenced')),
   ];
   return [
     ...databaseItems(site, stage),

@@ -20,8 +20,12 @@ fence_master() {
   stop_master || return
   sudo systemctl disable dcos.target
   sudo systemctl disable dcos-setup.service
-  ! systemctl is-enabled dcos-setup.service dcos.target 2>&1 | grep -q ^enabled
-  verdict $? 'DC/OS starts at boot. Switch this machine off'
+  is_fenced
+}
+
+is_fenced() {
+  is_stopped && ! systemctl is-enabled dcos-setup.service dcos.target 2>&1 | grep -q ^enabled
+  verdict $? 'DC/OS runs or starts at boot. If this master has left, run fence_master, or switch it off'
 }
 
 unfence() {

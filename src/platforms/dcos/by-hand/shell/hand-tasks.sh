@@ -36,7 +36,7 @@ not_in_apps() (
   apps=$(ask_dcos "$marathon/v2/apps" && ask_dcos "$marathon/v2/pods") ||
     refuse 'STOP: Marathon was not read' || return
   ! echo "$apps" | grep -owE "$1"
-  verdict $? 'an app or pod names an outgoing master. Go on only if that is harmless'
+  verdict $? "an app or pod names an outgoing master: see $marathon/v2/apps. Go on only if that is harmless"
 )
 
 agent_process() { systemctl show -p MainPID dcos-mesos-slave dcos-mesos-slave-public | grep '=[1-9]'; }
