@@ -271,14 +271,17 @@ function itemsAfter(site: DcosSite, stage: Stage): readonly ChecklistItem[] {
     : compact(['same_id', hasSharedSecret(site) && 'same_secret']);
   const checks = [
     okCheck('each master of the new list', 'healthy', ...names.map((name) => `${name} ${other}`)),
-    // No other host can see that a fence was left out.
-    ...stage.steps
-      .filter(({ kind, host }) => kind === 'fence' && !masters.includes(host))
-      .map(({ host }) => okCheck(`${host}, unless it is switched off`, 'is_fenced')),
   ];
+  // No other host can see that a fence was left out.
+  const fences = stage.steps
+    .filter(({ kind, host }) => kind === 'fence' && !masters.includes(host))
+    .map(({ host }) => ({
+      ...okCheck(host, 'is_fenced'),
+      ...guardedLine('on', String(stage.number), host, ['is_fenced']),
+    }));
   return [
     ...databaseItems(site, stage),
-    checklistItem(`Check stage ${stage.number}`, { checks }),
+    checklistItem(`Check stage ${stage.number}`, { checks: [...checks, ...fences] }),
     ...agentItems(stage),
   ];
 }
