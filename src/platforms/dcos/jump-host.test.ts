@@ -87,7 +87,8 @@ test('the preflight uses tunnels', async () => {
 
 test('a gate uses tunnels', async () => {
   const services = new Map([[master, { address: master, port: 'open', mode: 'leader' }]]);
-  const moment = { expectation: { running: [master] }, services } as unknown as GateMoment;
+  const expectation = { running: [master], serving: [master], lists: new Map() };
+  const moment = { expectation, services } as unknown as GateMoment;
   const asked = await tunnelsOf((transport) => {
     const hosts = { cluster, transport, signal };
     return readMasterServices(hosts, mesosMasters(clusterVersion(cluster), mesosAccess(hosts)), moment);
