@@ -79,7 +79,8 @@ async function queueMesosMasters(
 ): Promise<void> {
   await demand(() => notHealthy(masters));
   for (const address of masters.filter((other) => other !== leader)) {
-    await runOn(place, address, 'systemctl restart dcos-mesos-master');
+    // The gate of DC/OS can still be closed after the elections. Then systemd tries again.
+    await runOn(place, address, 'systemctl restart dcos-mesos-master || true');
     await demand(async () =>
       (await hasRecoveredLogs(address)) ? null : `Mesos has not started on ${address}`,
     );
