@@ -18,7 +18,7 @@ function ownFindings({ services, members }: ClusterStatus): readonly DependentFi
   return services?.dependent?.findings.filter((finding) => !isExplained(finding)) ?? [];
 }
 
-/** Clauses for the verdict. That names each service that does not answer by itself. */
+/** Clauses for the verdict, without the services that do not answer: `risksOf` in verdict.ts names those. */
 export function dependentReasons(
   status: ClusterStatus,
   effect: DependentFinding['effect'],

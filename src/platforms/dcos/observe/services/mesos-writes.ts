@@ -13,7 +13,7 @@ const readRegistrar = shellFile(new URL('../../shell/master/read-registrar.sh', 
 /**
  * The answer of a master, with `cannotWrite` if it leads and its log was read.
  *
- * A `gate` also counts an open write and an unread log: it asks again, and a needless restart is harmless. A `check` does not,
+ * A `gate` also counts an open write and a silent host: it asks again, and a needless restart is harmless. A `check` does not,
  * because the journal can drop lines, and other checks report a host that does not answer.
  */
 export async function withLastWrite(

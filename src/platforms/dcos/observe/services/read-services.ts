@@ -48,7 +48,7 @@ export async function readMasterServices(
     ),
     byAddress(running, async (address) => {
       const answer = await mesos.read(address, through, timeoutMs, signal);
-      // Until then, a later step usually restarts the leader anyway.
+      // Only the last gate of a stage looks for a write that hangs. Before it, a later step usually restarts the leader.
       return expectation.endsStage === true ? withLastWrite(hosts, address, answer, 'gate') : answer;
     }),
     version.ensembleSize
