@@ -46,6 +46,8 @@ export interface RestartRequest {
    * between.
    */
   readonly upgradeTo?: readonly string[];
+  /** Only the containers restart. */
+  readonly keepsPods?: true;
   readonly work: {
     /** A shell command for the host of each member, while its server is stopped. */
     readonly whileStopped?: string;

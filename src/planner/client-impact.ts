@@ -8,6 +8,7 @@ import { interrupting, type KnownChange, stepsWithoutKnownMember } from './known
 import { restartMs } from './durations.js';
 import { addedMs } from './data-size.js';
 import { traitsOf } from './platform-traits.js';
+import { hasPods, keepsPods } from './work/stage-work.js';
 
 /** The part of a plan that tells which addresses come and go. */
 export type AddressChange = KnownChange & Pick<Plan, 'clientAddresses'>;
@@ -155,4 +156,9 @@ export function applicationGapsMs(plan: Plan): number {
 /** A run does not wait for the clients before these gaps, so they count. */
 function gapsWithoutKnownMemberMs(plan: Plan): readonly number[] {
   return handoverOf(plan)?.isFinal === false ? stepsWithoutKnownMember(plan).map(() => awayMs(plan)) : [];
+}
+
+/** Whether members get new addresses under their names. A client can then wait for a former one, which no estimate covers. */
+export function replacesPods(plan: Pick<Plan, 'platform' | 'stages'>): boolean {
+  return hasPods(plan) && !keepsPods(plan);
 }

@@ -1,7 +1,6 @@
 // Which version of the format a plan needs, so that no earlier release misreads it (docs/reference/compatibility.md).
 
 import type { Plan } from './plan.js';
-import { traitsOf } from './platform-traits.js';
 import type { Recovery } from './recovery/recovery.js';
 import { areSecurityRounds } from './route/setting-rounds.js';
 import { partsOf } from './work/added-restarts.js';
@@ -13,6 +12,8 @@ import {
   resizeIn,
   rollingWorkOf,
   workOf,
+  hasPods,
+  keepsPods,
 } from './work/stage-work.js';
 
 type VersionIn<Schema> = Schema extends `succession.plan/${infer Version extends number}` ? Version : never;
@@ -53,6 +54,9 @@ const features: readonly Feature[] = [
     name: '`before`',
     isIn: (plan) => recoveriesIn(plan).some(({ source }) => source.before !== undefined),
   },
+  // An earlier release would evict the pods.
+  { version: 9, name: '`keepsPods`', isIn: keepsPods },
+  { version: 9, name: '`halfDone` on pods', isIn: (plan) => hasPods(plan) && plan.halfDone !== undefined },
 ];
 
 /** The plan in the oldest version that has all its features. */
@@ -69,10 +73,6 @@ export function formatFaults(plan: Plan): readonly string[] {
 
 function newestFeatureIn(plan: Content): Feature | undefined {
   return features.findLast(({ isIn }) => isIn(plan));
-}
-
-function hasPods({ platform }: Content): boolean {
-  return traitsOf(platform).capabilities.replicas;
 }
 
 function recoveriesIn({ stages }: Content): readonly Recovery[] {

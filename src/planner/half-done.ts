@@ -15,6 +15,7 @@ import { membershipChange } from './route/transition.js';
 import { provedSchedule } from './schedule/proved-schedule.js';
 import { gateOfOrder } from './shortcuts.js';
 import type { StageState } from './stage-state.js';
+import { hasPods } from './work/stage-work.js';
 
 /** The only stage. If no order is safe while the service runs, it stops all servers, provided the operator allows that. */
 export function halfDoneStages(
@@ -132,7 +133,7 @@ export function halfDoneFindings(
 
 /** Why no order of restarts is safe from this state. */
 export function noOrderFinding(
-  { from, to }: Readonly<Record<'from' | 'to', Ensemble>>,
+  { platform, from, to }: Pick<Plan, 'platform' | 'from' | 'to'>,
   counterexample: readonly string[],
 ): Finding {
   const moved = renumbered(from, to);
@@ -146,6 +147,8 @@ export function noOrderFinding(
     severity: 'error',
     subject: 'half-done change',
     message: `No safe order of restarts leads from the present state to this target. ${cause}`,
-    remedy: 'Stop all servers once with --allow-outage, or choose the other server list as the target.',
+    remedy: hasPods({ platform })
+      ? `Choose the other size: --replicas ${from.length}.`
+      : 'Stop all servers once with --allow-outage, or choose the other server list as the target.',
   };
 }

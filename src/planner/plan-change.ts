@@ -131,7 +131,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
     const services = request.stageFindings?.(stages, settingOf(request)) ?? [];
     const findings = [
       ...proofFindings(proof),
-      ...(change.kind === 'replicas' ? stages.map(chartFinding) : []),
+      ...(change.kind === 'replicas' ? stages.map((stage) => chartFinding(stage, request.halfDone)) : []),
       ...(request.halfDone === undefined
         ? []
         : halfDoneFindings({ ...request, from: current }, request.halfDone)),
@@ -155,7 +155,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
   const why = ((): readonly Finding[] => {
     if (request.halfDone !== undefined) {
       const events = found?.kind === 'unscheduled' ? (found.refuted?.counterexample?.events ?? []) : [];
-      return [noOrderFinding({ from: current, to: target }, events)];
+      return [noOrderFinding({ platform: request.platform, from: current, to: target }, events)];
     }
     if (found !== null) return [unscheduledFinding(request, found)];
     return hasRollingChangeBug(request.zookeeper)
@@ -197,11 +197,12 @@ function attempt(request: PlanRequest, goal: Goal, consents: Consents): BuiltSta
 function voterStages(request: PlanRequest, goal: Goal, setting: StageOptions): BuiltStages | null {
   const { current } = request;
   const { restarts } = goal;
+  if (request.change.kind === 'replicas')
+    return resizeStages(current, goal.target, setting, request.halfDone);
   if (request.halfDone !== undefined)
     return halfDoneStages({ from: current, to: goal.target }, request.halfDone, setting);
   if (request.change.kind === 'reboot') return rebootStages(request, request.change, restarts, setting);
   if (request.change.kind === 'move') return moveStages(request, setting);
-  if (request.change.kind === 'replicas') return resizeStages(current, goal.target, setting);
   if (restarts.length > 0) return restartStages(request, restarts, setting);
   if (request.reconfigure === true) return reconfigureStages(request, goal, setting);
   const isChange = !sameEnsemble(current, goal.target);

@@ -133,6 +133,8 @@ export const stageSchema = z.object({
    * has the version 3.
    */
   reboot: z.object({ limitMs: z.int().min(1) }).optional(),
+  /** Only the containers of the pods in `restarts` restart. Such a plan has the version 9. */
+  keepsPods: z.literal(true).optional(),
   /** The configuration that the servers in `restarts` get on DC/OS. */
   newConfiguration: newConfigurationSchema.optional(),
   /** In a rollback, the stamp of the stage whose `settings` or `newConfiguration` it undoes. */

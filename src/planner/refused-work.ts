@@ -11,6 +11,13 @@ import { workOn } from './work/stage-work.js';
 /** Why the platform does not make this change, and what to do instead. Null: it has no such objection. */
 export function refusalOfChange(platform: string, change: Change): Fault | null {
   const { capabilities, title } = traitsOf(platform);
+  if (change.kind === 'restart' && change.keepsPods === true && !capabilities.replicas)
+    return {
+      rule: 'refused-work',
+      place: '--keep-pods',
+      message: `--keep-pods is for a StatefulSet of Kubernetes. A ${title} cluster has no pods.`,
+      remedy: 'Use --restart alone.',
+    };
   if (change.kind !== 'replicas' || capabilities.replicas) return refusalOf(platform, workInChange(change));
   return {
     rule: 'refused-work',
@@ -74,7 +81,7 @@ function workInStage(platform: string, stage: Stage): readonly RefusableWork[] {
       return [];
     case 'rolling':
       return compact([
-        work.how.kind !== 'restart' && work.how.kind,
+        work.how.kind !== 'restart' && work.how.kind !== 'container' && work.how.kind,
         work.config.kind === 'set' && 'settings',
         work.whileStopped !== null && 'command',
       ]);

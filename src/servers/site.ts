@@ -55,6 +55,8 @@ export interface Site<Host extends SiteHost = SiteHost> extends ServerTemplates 
   };
   readonly security?: Security | undefined;
   readonly hosts: readonly Host[];
+  /** Connections from these addresses are not those of applications. */
+  readonly ownClients?: readonly string[];
 }
 
 /** A site with hosts that scripts can reach. */

@@ -80,7 +80,7 @@ export async function installRelease(
     killed: (_: string, point: object, args: readonly string[]) =>
       node([killedCommand, JSON.stringify(point), ...args]),
     helm: (changed: object, ...options: string[]) => lab.helm(namespace, changed, ...options),
-    writer: (members = 3, judged = members) => lab.writer(namespace, members, judged),
+    writer: (members = 3, judged = members, clients = 1) => lab.writer(namespace, members, judged, clients),
     write: (path: string, count: number, pods = all, bytes = 100) =>
       kazoo(['write', path, String(count), String(bytes)], pods),
     count: async (path: string, pods = all): Promise<unknown> =>

@@ -1,4 +1,4 @@
-// What kazoo sees during a restart and a change of size on Kubernetes: by the usual command, and by Succession.
+// What 18 kazoo clients see during a restart and a change of size on Kubernetes: by the usual command, and by Succession.
 //
 // npm run bench:kubernetes [-- --job restart,5-3,3-5,1-3] [--rounds 3]
 
@@ -18,6 +18,7 @@ const { values } = parseArgs({
   },
 });
 const bin = join(import.meta.dirname, '../../bin/succession');
+const clients = 18;
 const lab = await KubernetesLab.start();
 
 /** A restart keeps the size. */
@@ -37,7 +38,7 @@ async function byUsualCommand(job: Job): Promise<void> {
 }
 
 /** The operator makes each change of the chart at once. */
-async function bySuccession(job: Job): Promise<void> {
+async function bySuccession(job: Job, ...options: readonly string[]): Promise<void> {
   const { namespace, from, to } = job;
   const file = join(lab.folder, `${namespace}.yaml`);
   const environment = [
@@ -60,7 +61,7 @@ async function bySuccession(job: Job): Promise<void> {
   // As the DNS of the lab.
   await appendFile(file, '  dnsSeconds: 5\n');
   const change = from === to ? '--restart' : `--replicas=${to}`;
-  await succession('apply', change, `--cluster=${file}`, '--yes', '--confirm=zk');
+  await succession('apply', change, ...options, `--cluster=${file}`, '--yes', '--confirm=zk');
 }
 
 async function whenServing(job: Job, members: number): Promise<void> {
@@ -77,7 +78,7 @@ async function measured(
 ): Promise<KazooVerdict & { readonly seconds: number }> {
   await lab.helm(job.namespace, { replicas: job.from }, '--wait');
   await whenServing(job, job.from);
-  const verdict = await lab.writer(job.namespace, Math.min(job.from, job.to), job.to);
+  const verdict = await lab.writer(job.namespace, Math.min(job.from, job.to), job.to, clients);
   const startMs = performance.now();
   await way(job);
   await whenServing(job, job.to);
@@ -97,7 +98,8 @@ try {
     'seconds without writes',
     'ratio',
     'writes lost',
-    'session kept',
+    `sessions lost of ${clients}`,
+    'longest wait of a client',
     'duration',
   );
   for (const name of values.job.split(',')) {
@@ -106,6 +108,7 @@ try {
     for (const [by, way] of [
       ['usual', byUsualCommand],
       ['succession', bySuccession],
+      ...(from === to ? ([['keep-pods', (job: Job) => bySuccession(job, '--keep-pods')]] as const) : []),
     ] as const) {
       const runs: Awaited<ReturnType<typeof measured>>[] = [];
       for (let round = 0; round < Number(values.rounds); round += 1)
@@ -121,7 +124,8 @@ try {
         each((run) => run.secondsWithoutWrites),
         usualSeconds === 0 ? '–' : (seconds / usualSeconds).toFixed(2),
         each((run) => `${Math.max(...run.lost)} of ${run.acknowledged}`),
-        each((run) => (run.keptSession ? 'yes' : 'no')),
+        each((run) => run.sessionsLost),
+        each((run) => run.longestWaitSeconds),
         `${median(runs.map((run) => run.seconds))} s`,
       );
     }

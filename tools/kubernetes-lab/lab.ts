@@ -32,7 +32,9 @@ const verdictSchema = z.object({
   lost: z.array(z.int()),
   elections: z.int(),
   secondsWithoutWrites: z.number(),
-  keptSession: z.boolean(),
+  /** These two are of all clients. */
+  sessionsLost: z.int(),
+  longestWaitSeconds: z.number(),
 });
 
 /** What kazoo has seen. */
@@ -111,11 +113,17 @@ export class KubernetesLab {
     namespace: string,
     members: number,
     judged: number = members,
+    clients = 1,
   ): Promise<() => Promise<KazooVerdict>> {
     const hosts = [members, judged].map((length) =>
       Array.from({ length }, (_, n) => `zk-${n}.zk-headless.${namespace}.svc.cluster.local`).join(),
     );
-    const child = this.spawn('client.sh', ['/usr/bin/python3', join(here, 'kazoo_writer.py'), ...hosts]);
+    const child = this.spawn('client.sh', [
+      '/usr/bin/python3',
+      join(here, 'kazoo_writer.py'),
+      ...hosts,
+      `${clients}`,
+    ]);
     let log = '';
     await new Promise<void>((resolve, reject) => {
       child.stderr?.on('data', (chunk: Buffer) => {

@@ -21,6 +21,7 @@ export interface ChangeOptions {
   readonly restart: readonly string[];
   /** An empty text names all members. */
   readonly reboot: readonly string[];
+  readonly keepPods?: true | undefined;
   readonly rebootLimit?: string | undefined;
   readonly whileStopped?: string | undefined;
   readonly upgradeTo?: string | undefined;
@@ -103,6 +104,10 @@ export function withEditOptions<C extends Command>(command: C): C {
     .addOption(
       repeatable('--restart [A]', 'restart a member or an observer; without a value, all').preset(''),
     )
+    .option(
+      '--keep-pods',
+      'with --restart on Kubernetes: restart only the containers, so that the addresses stay',
+    )
     .addOption(
       repeatable('--reboot [A]', 'reboot the host of a member or an observer; without a value, all').preset(
         '',
@@ -147,7 +152,7 @@ export function withEditOptions<C extends Command>(command: C): C {
  * the plan file.
  */
 export function typesChange(command: Command): boolean {
-  return ['target', 'restart', 'reboot', 'upgradeTo', 'move', 'replicas', ...editFields].some(
+  return ['target', 'restart', 'keepPods', 'reboot', 'upgradeTo', 'move', 'replicas', ...editFields].some(
     (name) => command.getOptionValueSource(name) === 'cli',
   );
 }
@@ -161,6 +166,7 @@ export function changeFieldsOf(options: Omit<ChangeOptions, 'platform'>): {
   const { zookeeper, dcos, allowRebuild, allowRenumber, allowOutage, reconfig, faults } = options;
   const restarts = {
     restart: namedOrAll(options.restart),
+    keepPods: options.keepPods,
     reboot: namedOrAll(options.reboot),
     rebootLimit: options.rebootLimit,
   };

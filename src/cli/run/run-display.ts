@@ -14,7 +14,7 @@ import { pendingSoak } from '../../engine/journal/soak-state.js';
 import { allConditionsHold, gateLine } from '../../output/live/gate-wording.js';
 import { liveFrame } from '../../output/live/terminal-display.js';
 import { mesosNowWords, writesWords } from '../../output/status/health-wording.js';
-import { joinLines, oneLine } from '../../model/visible.js';
+import { joinLines } from '../../model/visible.js';
 import { clockTime, clock } from '../../model/wording.js';
 import { wrapped } from '../../output/text/wrapped.js';
 import { interruptsHint } from './interrupts.js';
@@ -27,7 +27,7 @@ export interface RunDisplay extends Required<
   Pick<RunPorts, 'onRecord' | 'onProgress' | 'onServices' | 'onDependent' | 'onTaskProgress' | 'note'>
 > {
   /** Prints a line that stays: a problem that does not affect the run, or what the run needs from a person. */
-  readonly warn: (text: string) => void;
+  readonly warn: (...lines: readonly string[]) => void;
   /** Leaves the last frame on the terminal. */
   readonly end: () => void;
 }
@@ -61,7 +61,7 @@ export function runDisplay(
   pausing: () => boolean,
 ): RunDisplay {
   const print = (text: string): void => context.terminal.err(`${text}\n`);
-  if (context.quiet) return { ...silent, note: print, warn: print };
+  if (context.quiet) return { ...silent, note: print, warn: context.warn };
   if (context.output === 'json') return jsonLines(context, writeProbe);
   return context.terminal.repaints && !context.verbose
     ? frames(context, writeProbe, pausing)
@@ -124,7 +124,7 @@ function frames(
       task = progress;
     },
     note: paint,
-    warn: (text) => terminal.err(`${palette.warn(oneLine(text))}\n`),
+    warn: (...texts) => terminal.err(`${palette.warn(joinLines(texts))}\n`),
     end: () => {
       clearInterval(timer);
       // After such a run its report follows. The last frame has no limits: the terminal can wrap and scroll
@@ -203,7 +203,7 @@ function jsonLines({ terminal, verbose }: CommandContext, writeProbe: Pick<Write
       if (isTime()) tell('task-progress', { progress });
     },
     note: (text) => tell('note', { text }),
-    warn: (text) => tell('warning', { text }),
+    warn: (...texts) => tell('warning', { text: texts.join('\n') }),
   };
 }
 

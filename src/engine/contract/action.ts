@@ -250,6 +250,7 @@ export function stampedRestart(
   const { how } = work;
   switch (how.kind) {
     case 'restart':
+    case 'container':
       return { kind: 'restart', ...restart };
     case 'upgrade':
       return { kind: 'upgrade', ...restart, versions: how.versions, isRepeated };

@@ -58,7 +58,9 @@ export async function examineFor(
   const restarts = stages.flatMap((stage) => rollingWorkOf(stage) ?? []);
   const present = new Set([
     ...addressesIn(from),
-    ...(plan.halfDone ?? []).flatMap(({ address, installed }) => (installed ? [address] : [])),
+    ...(plan.halfDone ?? []).flatMap(({ address, installed }) =>
+      installed && !stages.some(({ fresh }) => fresh.includes(address)) ? [address] : [],
+    ),
     ...restarts.flatMap(({ servers }) => servers),
     ...restartedObservers(plan),
   ]);

@@ -144,8 +144,13 @@ function notEmpty(hosts: readonly UsedHost[]): Failure {
 
 /** Hosts that get a server from the plan, and have none in the ensemble now. */
 function addedHosts(plan: Plan): readonly Address[] {
-  return [...new Set([...plan.stages.flatMap(emptyHostsOf), ...newObservers(plan)])].filter((address) =>
-    [plan.from, plan.observers?.from ?? []].every((servers) => idOf(servers, address) === undefined),
+  const present = [
+    ...plan.from,
+    ...(plan.observers?.from ?? []),
+    ...(plan.halfDone ?? []).filter(({ installed }) => installed),
+  ];
+  return [...new Set([...plan.stages.flatMap(emptyHostsOf), ...newObservers(plan)])].filter(
+    (address) => !present.some((server) => server.address === address),
   );
 }
 

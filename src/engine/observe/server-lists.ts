@@ -113,3 +113,16 @@ export function halfDoneServers(
     return { ...state, holds: hasTarget ? 'to' : 'from', installed: true };
   });
 }
+
+/** The same for pods. Only the chart stops one that waits for the others, and one that it has taken away has no files to read. */
+export function halfDonePods(
+  snapshot: ClusterSnapshot,
+  lists: Readonly<Record<'from' | 'to', Ensemble>>,
+): readonly HalfDoneServer[] {
+  return halfDoneServers(snapshot, lists, []).map((server) => {
+    const host = snapshot.hosts.get(server.address);
+    return host?.kind === 'unknown' && host.obstacle === 'stopped'
+      ? { ...server, fenced: host.isHeld, installed: server.holds === 'from' }
+      : server;
+  });
+}

@@ -1,7 +1,7 @@
 // Members that come from one template, as the pods of a StatefulSet do. Their names end with ascending numbers, and only the last
 // ones come or go.
 
-import type { Ensemble, Member } from '../ensemble.js';
+import { type Ensemble, type Member, fitsOneQuorum } from '../ensemble.js';
 import { type Checked, refuse } from '../fault.js';
 
 /** Another number of members. */
@@ -46,4 +46,29 @@ export function isResize(from: Ensemble, to: Ensemble): boolean {
 
 function beginsWith(list: Ensemble, start: Ensemble): boolean {
   return start.every(({ id, address }, index) => list[index]?.id === id && list[index].address === address);
+}
+
+/** The two server lists of a run. A rollback has the same ones. */
+export interface Resize {
+  readonly small: Ensemble;
+  readonly large: Ensemble;
+}
+
+/**
+ * The two lists of a change of size that was left half done. `lists`: those of the members. `present`: the members that the
+ * template has now. Null: no run leaves this state.
+ */
+export function halfDoneResize(lists: readonly Ensemble[], present: Ensemble): Resize | null {
+  const [large, held, ...others] = lists.toSorted((a, b) => b.length - a.length);
+  if (large === undefined || others.length > 0 || (held === undefined && large.length <= present.length))
+    return null;
+  // If no member has the smaller list, it is taken to have an odd size.
+  const odd = present.length % 2 === 1 ? present.length : present.length - 1;
+  const small = held ?? present.slice(0, Math.max(odd, large.length - largestStep));
+  const isBetween = beginsWith(present, small) && beginsWith(large, present);
+  return isBetween &&
+    large.length - small.length <= largestStep &&
+    fitsOneQuorum(present.length, small.length, large.length)
+    ? { small, large }
+    : null;
 }

@@ -5,8 +5,9 @@ import {
   leadersOf,
   reconfigurableHost,
 } from '../../engine/observe/cluster-snapshot.js';
-import { heldLists, mayBeHalfDone } from '../../engine/observe/server-lists.js';
+import { heldLists, mayBeHalfDone, type HeldList } from '../../engine/observe/server-lists.js';
 import { type Change, resolveChange } from '../../model/change.js';
+import { halfDoneResize } from '../../model/change/replicas.js';
 import {
   type Address,
   addressesIn,
@@ -15,7 +16,13 @@ import {
   idOf,
   sameEnsemble,
 } from '../../model/ensemble.js';
-import { canJoinLists, listLines, markFiled, targetCommands } from '../../output/status/server-lists.js';
+import {
+  canJoinLists,
+  listLines,
+  markFiled,
+  targetCommands,
+  resizeCommands,
+} from '../../output/status/server-lists.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { withFurtherHosts } from './observe-cluster.js';
 
@@ -56,6 +63,7 @@ export async function planStart(
   const inForce = reconfigurableHost(snapshot) === null ? null : listOfLeader(snapshot);
   if (inForce !== null && (isTarget || sameEnsemble(inForce, filed)))
     return { kind: 'one-list', current: inForce, snapshot };
+  if (!canJoinLists(cluster.platform)) return startOfPods({ cluster, file }, change, held, snapshot);
   const lists = others.length === 0 ? [only, filed] : [only, ...others];
   const target = lists.find((list) => isMeant(change, list, goal.ok ? goal.value.target : null));
   const current = lists.find((list) => list !== target);
@@ -68,7 +76,27 @@ export async function planStart(
   )
     return { kind: 'half-done', current, target, snapshot };
   if (isTarget && others.length === 0) return { kind: 'one-list', current: only, snapshot };
-  const ways = canJoinLists(cluster.platform) ? waysToOneList(markFiled(held, filed), snapshot, file) : [];
+  const ways = waysToOneList(markFiled(held, filed), snapshot, file);
+  return { kind: 'other-lists', lines: [...listLines(held), ...ways], snapshot };
+}
+
+/** Only `--replicas` leads on, to one of the two sizes. */
+function startOfPods(
+  { cluster, file }: { readonly cluster: LiveCluster; readonly file: string },
+  change: Change,
+  held: readonly HeldList[],
+  snapshot: ClusterSnapshot,
+): PlanStart {
+  const resize = halfDoneResize(
+    held.map(({ list }) => list),
+    cluster.ensemble,
+  );
+  const count = change.kind === 'replicas' ? change.count : null;
+  if (count === resize?.large.length)
+    return { kind: 'half-done', current: resize.small, target: resize.large, snapshot };
+  if (count === resize?.small.length)
+    return { kind: 'half-done', current: resize.large, target: resize.small, snapshot };
+  const ways = resizeCommands(resize, file).map(({ command, purpose }) => `${purpose}: ${command}`);
   return { kind: 'other-lists', lines: [...listLines(held), ...ways], snapshot };
 }
 

@@ -187,7 +187,7 @@ export function otherListError(
 ): Error {
   if (!canJoinLists(cluster.platform))
     return notAsExpected(
-      `The server lists do not fit the members ${describeEnsemble(cluster.ensemble)}, so no run can begin.`,
+      `The server lists do not fit the members ${describeEnsemble(cluster.ensemble)}, so this run can't begin.`,
       ...[...ways, `See how to go on: ${spell({ kind: 'status' }, file)}`].map((line) => `  ${line}`),
     );
   const odd = [...snapshot.hosts.values()].find(

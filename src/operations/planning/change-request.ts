@@ -45,6 +45,8 @@ export const changeFields = {
   /** Members or observers that restart with an empty disk. */
   rebuild: list,
   restart: z.union([z.literal('all'), hostsList]).default([]),
+  /** With `restart` on Kubernetes: only the containers restart, and the pods keep their addresses. */
+  keepPods: z.boolean().optional(),
   /** Members or observers whose hosts reboot. */
   reboot: z.union([z.literal('all'), hostsList]).default([]),
   /** With `reboot`: how long a host may take to return, such as `30m`. Default: 15 minutes. */
@@ -203,6 +205,11 @@ export function noChangeError(
 }
 
 export function requestedChange(request: ChangeRequest): Change {
+  if (request.keepPods === true && !namesRestart(request))
+    throw badInput(
+      '--keep-pods needs --restart.',
+      '  Add --restart for all pods, or --restart POD. Each other change needs new pods.',
+    );
   if (request.replicas !== undefined) {
     checkAlone('--replicas', { ...request, replicas: undefined });
     return { kind: 'replicas', count: request.replicas };
@@ -268,6 +275,7 @@ function requestedWithoutReboot(request: ChangeRequest): Change {
     return {
       kind: 'restart',
       ...upgrade,
+      ...(request.keepPods === true && { keepsPods: true }),
       work: {
         ...(whileStopped === undefined ? {} : { whileStopped }),
         ...(set.length === 0 ? {} : { settings: newSettings(set) }),

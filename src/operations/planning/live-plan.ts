@@ -30,7 +30,7 @@ import {
   planningFacts,
 } from '../cluster/observe-cluster.js';
 import { membersOfAbandonedRun } from '../cluster/survey-cluster.js';
-import { halfDoneServers } from '../../engine/observe/server-lists.js';
+import { halfDoneServers, halfDonePods } from '../../engine/observe/server-lists.js';
 import { observerNotes } from '../cluster/observers.js';
 import { measuredElections } from '../history/measured-times.js';
 import { calculating, type OperationContext } from '../operate.js';
@@ -47,7 +47,7 @@ import { withObservedSize } from './observed-size.js';
 import { checkReadiness } from './check-readiness.js';
 import { type RestartsNeeded, restartsNeeded } from './restarts-needed.js';
 import { isIpAddress } from '../../model/address.js';
-import { movesIn } from '../../planner/work/stage-work.js';
+import { movesIn, hasPods } from '../../planner/work/stage-work.js';
 import { surveyedMoves } from './surveyed-moves.js';
 import { withRecentMembers } from '../cluster/recent-members.js';
 import { refusalOfChange } from '../../planner/refused-work.js';
@@ -199,8 +199,10 @@ function halfDoneRequest({
   current,
   halfDoneTarget: target,
   idle = [],
+  platform = 'zookeeper',
 }: PlanningFacts): Partial<Pick<PlanRequest, 'change' | 'halfDone'>> {
   if (target === undefined || snapshot === undefined) return {};
+  if (hasPods({ platform })) return { halfDone: halfDonePods(snapshot, { from: current, to: target }) };
   const halfDone = halfDoneServers(snapshot, { from: current, to: target }, idle);
   return { change: { kind: 'target-with-ids', members: target }, halfDone };
 }

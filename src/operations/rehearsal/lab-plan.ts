@@ -48,6 +48,7 @@ function workInLab(work: RollingWork, command: OwnCommand): RollingWork {
   const config = configInLab(work.config);
   switch (work.how.kind) {
     case 'restart':
+    case 'container':
     case 'reboot': {
       const whileStopped = command === 'run' ? work.whileStopped : null;
       return { ...plainRestarts(work.servers, config), whileStopped };

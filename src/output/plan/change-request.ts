@@ -164,6 +164,7 @@ function wayBackSentences(work: CommonWork, stages: Plan['stages']): readonly st
 function rollingWayBack({ how, config }: RollingWork, stages: Plan['stages']): readonly string[] {
   switch (how.kind) {
     case 'restart':
+    case 'container':
       return [restartWayBack(config)];
     case 'reboot':
       return [

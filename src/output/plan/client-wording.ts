@@ -9,6 +9,7 @@ import {
   handoverOf,
   handoverRules,
   lastingConnectionString,
+  replacesPods,
 } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
 import {
@@ -37,13 +38,17 @@ function disconnectionsOf({ stages }: Plan): Disconnections {
   return disconnectionsIn(stages.flatMap(({ steps }) => steps));
 }
 
+function formerAddressWords(plan: Plan): string {
+  return replacesPods(plan) ? ', or much longer if it tries the former address of a pod' : '';
+}
+
 /** An item of the summary. Empty if no client loses its connection. */
 export function disconnectionSentences(plan: Plan): readonly string[] {
   const count = disconnectionsOf(plan);
   return count.most === 0
     ? []
     : [
-        `Clients: each is disconnected ${timesWords(count)}, ${aboutTime(applicationGapsMs(plan))} in all; Curator’s recipes give up their leadership`,
+        `Clients: each is disconnected ${timesWords(count)}, ${aboutTime(applicationGapsMs(plan))} in all${formerAddressWords(plan)}; Curator’s recipes give up their leadership`,
       ];
 }
 
@@ -75,7 +80,7 @@ export function clientsSection(plan: Plan): readonly Section[] {
   return section(
     'What clients notice',
     paragraph(
-      `Each client loses its connection ${timesWords(count)}: at every election, and when its own server stops. ${recipeSentence} Client libraries wait between two attempts, so an application is without writes for ${aboutTime(applicationGapsMs(plan))} in all. A session keeps its ephemeral nodes and watches if its client connects again within the session timeout.`,
+      `Each client loses its connection ${timesWords(count)}: at every election, and when its own server stops. ${recipeSentence} Client libraries wait between two attempts, so an application is without writes for ${aboutTime(applicationGapsMs(plan))} in all${formerAddressWords(plan)}. A session keeps its ephemeral nodes and watches if its client connects again within the session timeout.`,
     ),
     ...(handoverOf(plan) === null ? [] : stringBlocks(plan)),
   );

@@ -7,6 +7,7 @@ import {
 } from '../../engine/contract/client-sessions.js';
 import { formatList, countWords } from '../../model/wording.js';
 import { disconnectionsIn } from '../../planner/client-impact.js';
+import { hasPods } from '../../planner/work/stage-work.js';
 import { recipeSentence, timesWords } from '../plan/client-wording.js';
 import type { RunReport } from './report.js';
 import { type Section, section, verbatim } from '../text/document.js';
@@ -46,6 +47,17 @@ function fateOfSessions(report: RunReport): Readonly<Record<'listed' | 'ended', 
   const counts = countsIn(report);
   const [listed = [], ended] = [counts[0]?.listed, counts.at(-1)?.ended];
   return listed.length === 0 || ended === undefined ? null : { listed, ended };
+}
+
+/** Why the operator must look at the applications, as a sentence. Null: nothing points to that. */
+export function sessionDoubt(report: RunReport): string | null {
+  const fate = fateOfSessions(report);
+  if (fate !== null)
+    return fate.ended.length === 0
+      ? null
+      : `${countWords(fate.ended.length, 'session')} ended during the run, with all ephemeral nodes and watches.`;
+  if (!hasPods(report) || countsIn(report)[0]?.connections === 0) return null;
+  return 'The run has not seen whether their sessions have survived.';
 }
 
 const maxNamed = 5;

@@ -3,11 +3,13 @@
 import { spell } from '../../engine/contract/next-command.js';
 import { capital, countWords, formatList } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
+import { hasPods } from '../../planner/work/stage-work.js';
 import { clientWords } from '../plan/wording.js';
 import { formerWords } from '../../engine/contract/connected-clients.js';
 import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import { responsibleWords } from '../status/failure-text.js';
 import type { Answer, Fact } from '../text/document.js';
+import { sessionDoubt } from './client-facts.js';
 import type { RunReport } from './report.js';
 import { isCutShort, serviceAnswer } from './service-answer.js';
 import { bootWords } from './boot-words.js';
@@ -121,7 +123,7 @@ function toDoAnswer(report: RunReport): Answer {
       break;
   }
   const ignored = tasks.filter((task) => task.ignoredBy !== null);
-  const usual = toDoAfterChange(report);
+  const usual = withSessionDoubt(report, withChartToRestore(report, toDoAfterChange(report)));
   const { members = [], commands = [] } = report.lost ?? {};
   if (commands.length > 0)
     return {
@@ -138,6 +140,36 @@ function toDoAnswer(report: RunReport): Answer {
   };
 }
 
+const asBefore = 'Clients connect as before.';
+
+function withSessionDoubt(report: RunReport, usual: Answer): Answer {
+  const doubt = report.purpose === 'apply' && report.recovery === undefined ? sessionDoubt(report) : null;
+  if (doubt === null) return usual;
+  const [text, more] = [
+    'Check your applications',
+    usual.more.replace(asBefore, 'Their connection strings stay valid.'),
+  ];
+  return usual.text === 'Nothing'
+    ? { text, more: `${doubt} ${more}`, tone: 'warn' }
+    : { text: usual.text, more: `${usual.more.replace(` ${asBefore}`, '')} ${text}. ${doubt}`, tone: 'warn' };
+}
+
+/** In this order, because a chart can write its usual list in another form. `RollingUpdate` would then restart all pods. */
+function withChartToRestore(report: RunReport, usual: Answer): Answer {
+  const isResize = report.stages.some(({ from, ensemble }) => from.length !== ensemble.length);
+  if (report.purpose !== 'apply' || !hasPods(report) || !isResize) return usual;
+  const steps = [
+    'Keep the present replicas.',
+    '1. If the chart derives its server list from them, take your list out of its values, and upgrade it, still with OnDelete.',
+    `2. If ${spell({ kind: 'status' })} then reports a newer template, run ${spell({ kind: 'restart' })}.`,
+    '3. Restore your usual update strategy.',
+  ];
+  return {
+    text: usual.text === 'Nothing' ? 'Restore the chart' : 'Restore the chart, and update connection strings',
+    more: [...steps, usual.more].join(' '),
+  };
+}
+
 function toDoAfterChange({ purpose, tasks, hosts, stages, settings, undoes }: RunReport): Answer {
   if (purpose !== 'apply') return { text: 'Nothing', more: `The ${purpose} changed no cluster.` };
   const moves = stages.flatMap(({ move, endedAt }) => (endedAt === null ? [] : (move ?? [])));
@@ -145,23 +177,23 @@ function toDoAfterChange({ purpose, tasks, hosts, stages, settings, undoes }: Ru
   if (keys.length > 0)
     return {
       text: 'Update known_hosts',
-      more: [...keys, ...formerMachineSentences(moves), 'Clients connect as before.'].join(' '),
+      more: [...keys, ...formerMachineSentences(moves), asBefore].join(' '),
     };
   const version = stages.at(-1)?.upgrade?.to;
   if (version !== undefined)
     return {
       text: 'Update your configuration management',
-      more: `If a tool manages the hosts, give it ZooKeeper ${version} and the present zoo.cfg. Clients connect as before.`,
+      more: `If a tool manages the hosts, give it ZooKeeper ${version} and the present zoo.cfg. ${asBefore}`,
     };
   if (undoes === undefined && tasks.some(({ kind }) => kind === 'write-key'))
     return {
       text: 'Leave zoo.cfg to the servers',
-      more: 'They write it now, and keep their list in dynamicConfigFile. Your configuration management must not write it again. Clients connect as before.',
+      more: `They write it now, and keep their list in dynamicConfigFile. Your configuration management must not write it again. ${asBefore}`,
     };
   if (settings !== undefined && undoes === undefined)
     return {
       text: 'Keep the new settings',
-      more: 'If your configuration management, or zookeeper.settings in the cluster file, has these keys, change them there too. Otherwise the former values can return. Clients connect as before.',
+      more: `If your configuration management, or zookeeper.settings in the cluster file, has these keys, change them there too. Otherwise the former values can return. ${asBefore}`,
     };
   const addresses = (isMatch: (host: RunReport['hosts'][number]) => boolean): readonly string[] =>
     hosts.filter(isMatch).map(({ address }) => address);
@@ -171,7 +203,7 @@ function toDoAfterChange({ purpose, tasks, hosts, stages, settings, undoes }: Ru
     removed,
   );
   const boot = bootWords(tasks);
-  if (clients === null) return { text: 'Nothing', more: `Clients connect as before.${boot}` };
+  if (clients === null) return { text: 'Nothing', more: `${asBefore}${boot}` };
   const disks =
     removed.length === 0 ? '' : ' Keep the disks of removed hosts until all clients have the new string.';
   return { text: 'Update connection strings', more: clients + formerClientsWords(tasks) + disks + boot };

@@ -4,12 +4,13 @@ import { advise, type TroubledRun } from '../../engine/contract/advise.js';
 import type { LostMember } from '../../engine/contract/lost-member.js';
 import { type MemberFinding, weakensMember, hasOtherHistory } from '../../engine/contract/member-checks.js';
 import { offer, type OfferedCommand, spell } from '../../engine/contract/next-command.js';
+import { type Resize, halfDoneResize } from '../../model/change/replicas.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { hasUnreadDisk } from './fit-remedies.js';
 import { lacksDataForQuorum, seesNoQuorum } from './lost-quorum.js';
 import { hasRunProcess, type OpenRun, openRunCommands } from './open-run.js';
-import { canJoinLists, targetCommands } from './server-lists.js';
+import { canJoinLists, targetCommands, resizeCommands } from './server-lists.js';
 import type { ClusterStatus, MemberStatus } from './status-schema.js';
 
 /** Empty for a whole ensemble. A defect of a member that serves has its remedy among the findings. */
@@ -53,6 +54,10 @@ function repairCommands(
   // A run can stop members on purpose, and nothing else must change them meanwhile.
   if (openRun !== undefined && hasRunProcess(openRun)) return ofRun;
   const about = { findings, canRecover: capabilities.recovery, clusterFile };
+  const mayResize =
+    capabilities.replicas && run === null && openRun === undefined && !findings.some(hasOtherHistory);
+  const ofResize = mayResize ? resizeCommands(resizeSeen(status), clusterFile) : [];
+  if (ofResize.length > 0) return ofResize;
   if (seesNoQuorum(status)) {
     const isDataLost = lacksDataForQuorum(status);
     const quorum = isDataLost ? 'without-data' : 'lost';
@@ -87,6 +92,16 @@ function repairCommands(
       : [],
   );
   return [...starts, ...advise({ ...about, quorum: 'possible', lost: [...gone, ...down], run: null })];
+}
+
+/** The first pod of a growth from one member serves alone, while the others wait for it. */
+function resizeSeen({ members, lists = [] }: ClusterStatus): Resize | null {
+  if (!members.some(({ mode }) => mode === 'leader' || mode === 'standalone')) return null;
+  const present = members.flatMap(({ id, address }) => (id === null ? [] : [{ id, address }]));
+  return halfDoneResize(
+    lists.map(({ list }) => list),
+    present,
+  );
 }
 
 function asDown({ address }: MemberStatus): LostMember {

@@ -2,6 +2,7 @@
 
 import { offer, type OfferedCommand } from '../../engine/contract/next-command.js';
 import type { HeldList } from '../../engine/observe/server-lists.js';
+import type { Resize } from '../../model/change/replicas.js';
 import {
   type Address,
   addressesIn,
@@ -10,7 +11,7 @@ import {
   idOf,
   sameEnsemble,
 } from '../../model/ensemble.js';
-import { formatList } from '../../model/wording.js';
+import { formatList, countWords } from '../../model/wording.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 
 /** `zk1 and zk3 have the server list 1:zk1,2:zk2,3:zk3.` */
@@ -33,9 +34,21 @@ export function markFiled(lists: readonly HeldList[], filed: Ensemble): readonly
   return lists.map((held) => ({ ...held, isFiled: sameEnsemble(held.list, filed) }));
 }
 
-/** Whether a plan of this platform can start from two server lists. */
+/** Whether `--target` gives all members of this platform one server list. */
 export function canJoinLists(platform: string): boolean {
   return traitsOf(platform).refusals?.members === undefined;
+}
+
+/** The commands that end a half-done change of size. */
+export function resizeCommands(resize: Resize | null, clusterFile: string): readonly OfferedCommand[] {
+  if (resize === null) return [];
+  return [resize.large, resize.small].map(({ length: count }, index) =>
+    offer(
+      { kind: 'replicas', count },
+      `${index === 0 ? 'end the change of size' : 'or end it'} with ${countWords(count, 'pod')}`,
+      clusterFile,
+    ),
+  );
 }
 
 /** One command for each list, those first that need no silent host. None for more than two lists: no plan starts from there. */

@@ -65,6 +65,8 @@ function whyRolling(how: RollingKind): string {
   switch (how.kind) {
     case 'restart':
       return 'One member restarts at a time, when all others serve and are in sync. The server list does not change.';
+    case 'container':
+      return 'One container restarts at a time, when all other members serve and are in sync. Each pod keeps its address, and its init containers do not run again.';
     case 'reboot':
       return 'One host reboots at a time, when all other members serve and are in sync. Each step stops the server, reboots its host, and waits until the host has another boot id.';
     case 'upgrade': {

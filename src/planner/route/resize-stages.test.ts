@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { halfDoneResize } from '../../model/change/replicas.js';
 import { proveScript } from '../../proof/prove-script.js';
 import { makePlan } from '../plan-change.js';
 import { playSteps } from '../predict/predict.js';
@@ -76,4 +77,39 @@ test.each([
 ])('%s is refused', (_, given, rule) => {
   const result = makePlan(given);
   expect('plan' in result ? result.plan : result).toMatchObject({ findings: [{ rule, severity: 'error' }] });
+});
+
+// Each digit is the length of the list of one pod.
+test.each([
+  [3, 5, '3535', 'update zk-2,update zk-0,install zk-4'],
+  [5, 3, '3535', 'update zk-1,stop zk-3'],
+  [5, 3, '3335', 'stop zk-3'],
+  [3, 5, '5555', 'install zk-4'],
+  [1, 3, '13', 'update zk-0,install zk-2'],
+  [3, 1, '13', 'stop zk-1'],
+])('a half-done change from %i to %i goes on from %s', (from, to, lists, order) => {
+  const halfDone = pods(Math.max(from, to)).map(({ address }, n) => {
+    const running = n < lists.length;
+    const holds = lists[n] === `${to}` ? 'to' : n < from ? 'from' : 'nothing';
+    return { address, running, fenced: !running, holds, installed: holds !== 'nothing' } as const;
+  });
+  const plan = planFrom(resize(from, to, { halfDone }));
+  const steps = plan.stages.flatMap((stage) => stage.steps).filter(({ kind }) => kind !== 'fence');
+  expect(steps.map(({ kind, host }) => `${kind} ${host}`).join()).toBe(order);
+  expect(plan).toMatchObject({ schema: 'succession.plan/9', proof: { verdict: 'safe', faults: 1 } });
+  expect(checkPlan(plan)).toEqual([]);
+});
+
+test.each([
+  [[3, 5], 4, [3, 5]],
+  [[5], 4, [3, 5]],
+  [[4], 3, [3, 4]],
+  [[1, 3], 2, [1, 3]],
+  [[1, 3], 3, null],
+  [[3, 5], 5, null],
+  [[3, 4, 5], 4, null],
+  [[3], 4, null],
+])('the lists of %j on %i pods are the change %j', (lists, present, sizes) => {
+  const found = halfDoneResize(lists.map(pods), pods(present));
+  expect(found && [found.small.length, found.large.length]).toEqual(sizes);
 });

@@ -5,13 +5,32 @@ import { compact } from '../../model/compact.js';
 import type { Ensemble } from '../../model/ensemble.js';
 import { hasRollingChangeBug } from '../../model/family.js';
 import { formatList } from '../../model/wording.js';
-import type { Finding, Stage } from '../plan.js';
+import type { Finding, Stage, HalfDoneServer } from '../plan.js';
 import type { PlanRequest } from '../request.js';
+import { provedSchedule } from '../schedule/proved-schedule.js';
 import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
 
-export function resizeStages(from: Ensemble, to: Ensemble, setting: StageOptions): BuiltStages {
+/** With `halfDone`, it is the same stage, from its middle. So a new pod counts as one that has begun empty. */
+export function resizeStages(
+  from: Ensemble,
+  to: Ensemble,
+  setting: StageOptions,
+  halfDone?: readonly HalfDoneServer[],
+): BuiltStages {
   const kind = to.length > from.length ? 'grow' : 'shrink';
-  return buildStages([{ kind, from, to, fresh: missingFrom(from, to), work: { kind: 'resize' } }], setting);
+  const fresh = missingFrom(from, to);
+  const route = [{ kind, from, to, fresh, work: { kind: 'resize' } }] as const;
+  if (halfDone === undefined) return buildStages(route, setting);
+  const { family, leader, faults, replicated } = setting;
+  return buildStages(route, setting, () => ({
+    fullStop: false,
+    reason: 'A change of size was left half done. This stage gives all pods the same server list.',
+    found: provedSchedule(
+      { from, to, fresh, family, leader, fullStop: false, byTemplate: true, servers: halfDone },
+      faults,
+      replicated,
+    ),
+  }));
 }
 
 /** Why the pods can't get another list one after the other. */
@@ -44,13 +63,21 @@ export function describeValues({ replicas, list }: ChartValues): string {
 }
 
 /** Tells the operator beforehand which changes the run will ask for. */
-export function chartFinding({ from, ensemble, steps }: Stage): Finding {
+export function chartFinding(
+  { from, ensemble, steps }: Stage,
+  halfDone?: readonly HalfDoneServer[],
+): Finding {
   const all = from.length > ensemble.length ? from : ensemble;
-  let values: ChartValues = { replicas: from.length, list: from };
-  const changes = steps.flatMap(({ kind, host }) => {
+  let values: ChartValues =
+    halfDone === undefined
+      ? { replicas: from.length, list: from }
+      : { replicas: halfDone.filter(({ fenced }) => !fenced).length, list: all };
+  const changes = steps.flatMap(({ kind, host }, index) => {
     const before = describeValues(values);
     const position = all.findIndex(({ address }) => address === host);
-    if (kind === 'stop' || kind === 'fence') values = { ...values, replicas: position };
+    const isLast = position === ensemble.length && steps.slice(index).every((step) => step.kind !== 'update');
+    if (kind === 'stop' || kind === 'fence')
+      values = { replicas: position, list: isLast ? ensemble : values.list };
     else if (kind === 'restart') values = { ...values, list: from };
     else if (kind !== 'start') values = { replicas: Math.max(values.replicas, position + 1), list: ensemble };
     return describeValues(values) === before ? [] : [`To ${kind} ${host}: ${describeValues(values)}.`];

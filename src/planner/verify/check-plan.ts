@@ -25,7 +25,7 @@ import { traitsOf } from '../platform-traits.js';
 import { stagesOfChange } from '../work/added-restarts.js';
 import { formatFaults } from '../formats.js';
 import { areSecurityRounds } from '../route/setting-rounds.js';
-import type { OptionalField } from '../work/stage-work.js';
+import { type OptionalField, hasPods } from '../work/stage-work.js';
 import { beginsReconfiguration } from '../work/stage-work.js';
 import { refusalOfStage } from '../refused-work.js';
 
@@ -49,7 +49,7 @@ export function checkPlan(plan: Plan): readonly string[] {
 }
 
 /** A plan for a half-done change has one stage, which restarts servers, and the state of each server of that stage. */
-export function halfDoneFaults({ from, to, stages, halfDone }: Plan): readonly string[] {
+export function halfDoneFaults({ platform, from, to, stages, halfDone }: Plan): readonly string[] {
   if (halfDone === undefined) return [];
   const [stage, ...others] = stages;
   const named = halfDone.map(({ address }) => address).toSorted();
@@ -60,7 +60,8 @@ export function halfDoneFaults({ from, to, stages, halfDone }: Plan): readonly s
     ...(named.join() === addressesIn(from, to).toSorted().join()
       ? []
       : ['`halfDone` does not name each server of `from` and `to` exactly once.']),
-    ...halfDone
+    // The install of a pod wipes nothing.
+    ...(hasPods({ platform }) ? [] : halfDone)
       .filter(({ address, installed }) => installed && stage?.fresh.includes(address) === true)
       .map(({ address }) => `\`fresh\` names ${address}, which has data by \`halfDone\`.`),
   ];
@@ -184,6 +185,7 @@ const kindsWith: Readonly<Record<OptionalField, readonly StageKind[]>> = {
   settings: ['restart'],
   upgrade: ['restart'],
   reboot: ['restart'],
+  keepsPods: ['restart'],
   newConfiguration: ['restart'],
   // Only the stage that `rollback` writes into a journal has it.
   restores: [],
@@ -199,6 +201,7 @@ const neededCapabilities = [
   ['whileStopped', 'restartOptions'],
   ['settings', 'restartOptions'],
   ['upgrade', 'upgrade'],
+  ['keepsPods', 'replicas'],
   ['newConfiguration', 'configurationRollOut'],
 ] as const;
 
@@ -343,7 +346,7 @@ function* capabilityFaults(platform: string, stage: Stage): Iterable<string> {
 
 /** A platform that reboots can also run the operator's command before it. */
 function* rebootFaults(stage: Stage): Iterable<string> {
-  for (const field of ['settings', 'upgrade', 'newConfiguration'] as const)
+  for (const field of ['settings', 'upgrade', 'newConfiguration', 'keepsPods'] as const)
     if (stage[field] !== undefined) yield `it has both \`reboot\` and \`${field}\``;
 }
 

@@ -5,6 +5,8 @@ import type { VersionStep } from '../../model/change/upgrade.js';
 
 export type RollingKind =
   | { readonly kind: 'restart' }
+  /** Only the container of each server restarts. Its pod stays, with its address and its template. */
+  | { readonly kind: 'container' }
   /** The operator's command installs `versions.to`. Both versions are equal in a last round that only changes a setting. */
   | { readonly kind: 'upgrade'; readonly versions: VersionStep }
   /** Each host reboots while its server is stopped. The configuration stays. */
@@ -26,6 +28,7 @@ const usualRebootMs = 120_000;
 export function factsOf(how: RollingKind): RestartFacts {
   switch (how.kind) {
     case 'restart':
+    case 'container':
       return { verb: 'restart', isPlain: true, versions: null, hostAway: null };
     case 'upgrade': {
       const { versions } = how;

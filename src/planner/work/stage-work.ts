@@ -107,7 +107,7 @@ export type StoredWork = Pick<Stage, 'kind' | 'method' | OptionalField>;
 export function workOn(platform: string, stage: Stage): StageWork {
   const work = workOf(stage);
   const isPlain = work.kind === 'membership' && work.method === 'restart' && work.observers === null;
-  const isOfPods = isPlain && traitsOf(platform).capabilities.replicas;
+  const isOfPods = isPlain && hasPods({ platform });
   return isOfPods && isResize(stage.from, stage.ensemble) ? { kind: 'resize' } : work;
 }
 
@@ -125,9 +125,10 @@ export function workOf(stage: StoredWork): CommonWork {
   return { kind: 'membership', method, observers: observers ?? null };
 }
 
-function howOf({ upgrade, reboot }: StoredWork): RollingKind {
+function howOf({ upgrade, reboot, keepsPods: isInPod }: StoredWork): RollingKind {
   if (reboot !== undefined) return { kind: 'reboot', ...reboot };
-  return upgrade === undefined ? { kind: 'restart' } : { kind: 'upgrade', versions: upgrade };
+  if (upgrade !== undefined) return { kind: 'upgrade', versions: upgrade };
+  return { kind: isInPod === true ? 'container' : 'restart' };
 }
 
 function configOf({ restores, endsReconfiguration, settings, newConfiguration }: StoredWork): ConfigChange {
@@ -178,6 +179,8 @@ function rollingFields(work: RollingWork): Pick<Stage, OptionalField> {
   switch (how.kind) {
     case 'restart':
       return { ...command, ...config };
+    case 'container':
+      return { ...command, ...config, keepsPods: true };
     case 'reboot':
       return { ...command, reboot: { limitMs: how.limitMs } };
     case 'upgrade':
@@ -263,7 +266,9 @@ export function emptyHostsOf(stage: StoredWork & Pick<Stage, 'fresh'>): readonly
 /** Whether the stage only stops and starts servers: it changes no file, and runs no command of the operator. */
 export function isPlainRestart(stage: StoredWork): boolean {
   const work = rollingWorkOf(stage);
-  return work?.how.kind === 'restart' && work.config.kind === 'none' && work.whileStopped === null;
+  return (
+    work !== null && factsOf(work.how).isPlain && work.config.kind === 'none' && work.whileStopped === null
+  );
 }
 
 /** What a step `restart` means in this stage. Outside of rolling work it is a plain restart. */
@@ -320,4 +325,14 @@ export function newSettingsOf(stage: StoredWork): Readonly<Record<string, string
 /** The lines that each `zoo.cfg` gets. Empty unless the change is `set`. */
 export function settingsOf(config: ConfigChange): Readonly<Record<string, string>> {
   return config.kind === 'set' ? config.settings : {};
+}
+
+/** Whether the members are the pods of a StatefulSet. */
+export function hasPods({ platform }: Pick<Plan, 'platform'>): boolean {
+  return traitsOf(platform).capabilities.replicas;
+}
+
+/** Whether only the containers of the servers restart. That then holds for all stages, also for an added one and a rollback. */
+export function keepsPods({ stages }: { readonly stages: readonly StoredWork[] }): boolean {
+  return stages.some((stage) => rollingWorkOf(stage)?.how.kind === 'container');
 }

@@ -1,10 +1,12 @@
 import type { Platform } from '../../engine/contract/platform.js';
 import { settingsFor, withSyncTime } from '../../engine/contract/settings.js';
-import type { RunTasks } from '../../engine/contract/task.js';
 import { addressesIn } from '../../model/ensemble.js';
 import type { Plan } from '../../planner/plan.js';
-import { resizeIn } from '../../planner/work/stage-work.js';
+import { resizeIn, keepsPods } from '../../planner/work/stage-work.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
+import { readClients } from '../../servers/clients/read-clients.js';
+import { sessionTasks } from '../../servers/clients/session-tasks.js';
+import { readShortSessions } from '../../servers/clients/short-sessions.js';
 import { siteObserver } from '../../servers/read/site-observer.js';
 import { syncTimeMs, tickOf } from '../../servers/site.js';
 import type { LiveCluster, ParseFile } from '../contract/live-cluster.js';
@@ -48,14 +50,6 @@ export const parseKubernetesFile: ParseFile = (text, fileName) => {
   };
 };
 
-/** A backup would stay on the claim, and no address changes for clients. */
-const noTasks: RunTasks = {
-  beforeRun: () => [],
-  beforeStage: () => [],
-  afterStage: () => [],
-  afterRun: () => [],
-};
-
 /** Kubernetes starts a crashed container again after 10, 20 and 40 s. */
 const podDownMs = 60_000;
 
@@ -85,11 +79,12 @@ export function liveSet(described: SetCluster): LiveCluster {
     membersKey: 'kubernetes.statefulSet',
     notify: described.notify ?? null,
     reach,
-    platformFor: (_, plan) => podPlatform(plan === undefined ? hosts : withResize(hosts, plan)),
+    platformFor: (_, plan) => podPlatform(plan === undefined ? hosts : forPlan(hosts, plan)),
     runTasks: (plan) => {
       const recovery = recoveryOf(plan);
+      // No task makes a backup: it would stay on the claim.
       return recovery === null
-        ? noTasks
+        ? sessionTasks(hosts, plan)
         : recoveryTasks(podSite(hosts, podPlatform(hosts)), plan, recovery, podLimitMs);
     },
     settingsFor: (plan) => {
@@ -104,7 +99,11 @@ export function liveSet(described: SetCluster): LiveCluster {
       );
     },
     services: null,
-    clients: null,
+    clients: {
+      connected: (members, signal) =>
+        Promise.all(members.map((member) => readClients({ ...hosts, signal }, member))),
+      shortSessions: (members, gapMs, signal) => readShortSessions({ ...hosts, signal }, members, gapMs),
+    },
     agents: null,
     recovery: async (request, history, signal, say) => {
       const survey = await surveyPods({ hosts, platform: podPlatform(hosts), signal, say }, request, history);
@@ -115,7 +114,8 @@ export function liveSet(described: SetCluster): LiveCluster {
   };
 }
 
-function withResize(hosts: SetHosts, plan: Plan): SetHosts {
+function forPlan(hosts: SetHosts, plan: Plan): SetHosts {
+  if (keepsPods(plan)) return { ...hosts, keepsPods: true };
   const stage = resizeIn(plan);
   if (stage === undefined) return hosts;
   const { from, ensemble: to } = stage;

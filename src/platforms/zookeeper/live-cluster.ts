@@ -21,9 +21,9 @@ import { observerTasks } from './tasks/observers/observer-task.js';
 import { backupTasks } from './tasks/backup/backup-task.js';
 import { clientsTasks } from './tasks/clients/clients-tasks.js';
 import { newAddressTasks } from './tasks/clients/address-tasks.js';
-import { sessionTasks } from './tasks/clients/session-tasks.js';
-import { readShortSessions } from './tasks/clients/short-sessions.js';
-import { readClients } from './tasks/clients/read-clients.js';
+import { sessionTasks } from '../../servers/clients/session-tasks.js';
+import { readShortSessions } from '../../servers/clients/short-sessions.js';
+import { readClients } from '../../servers/clients/read-clients.js';
 import { joinTasks } from './tasks/join-tasks.js';
 import { nameCacheTasks } from './tasks/name-cache-task.js';
 import { serverListTasks } from './tasks/list-tasks.js';
@@ -123,7 +123,7 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
         moveTasks(cluster, transport, plan, absent),
         serverListTasks(cluster, transport, plan),
         trialTasks(cluster, transport, plan),
-        sessionTasks(cluster, transport, plan),
+        sessionTasks({ cluster, transport, reach: clientReach(cluster) }, plan),
         nameCacheTasks(cluster, transport, plan),
       ]);
     },
@@ -131,7 +131,7 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
       connected: (members, signal) =>
         Promise.all(members.map((member) => readClients({ cluster, transport, signal }, member))),
       shortSessions: (members, gapMs, signal) =>
-        readShortSessions({ cluster, transport, signal }, members, gapMs),
+        readShortSessions({ cluster, transport, reach: clientReach(cluster), signal }, members, gapMs),
     },
     services: null,
     agents: null,

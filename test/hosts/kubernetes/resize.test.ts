@@ -166,51 +166,55 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
   );
 
   test.for([
-    [3, 5, 'step-done update'],
-    [5, 3, 'step-done update'],
-    [1, 3, 'step-acted install'],
+    [3, 5, 'step-done update', 5],
+    [1, 3, 'step-acted install', 3],
+    [5, 3, 'step-done update', 3],
+    [3, 5, 'step-done install', 3],
+    [5, 3, 'step-done stop', 5],
+    [1, 3, 'step-acted install', 1],
   ] as const)(
-    'the manual leads on from an abandoned run from %i to %i',
+    'a run from %i to %i is abandoned at %s, and the command of status leads to %i',
     sweep,
-    async ([from, to, begins]) => {
-      const zk = await install(`abandoned-${from}`, { replicas: from });
-      const large = Math.max(from, to);
-      const verdict = await zk.writer(Math.min(from, to), large);
-      operate(zk);
-      const args = await resize(zk, to);
-      await zk.killed(zk.home, { begins }, args).end;
+    async ([from, to, begins, end]) => {
+      const zk = await install(`abandoned-${from}-${end}`, { replicas: from });
+      const verdict = await zk.writer(Math.min(from, to), end);
+      const requests = operate(zk);
+      await zk.killed(zk.home, { begins }, await resize(zk, to)).end;
       expectStatus(await zk.run('runs', '--abandon', (await zk.status()).run ?? ''), 0);
 
-      const refusal = expectStatus(await zk.run(...args), 5);
-      expect(refusal).not.toContain('--target');
-      expect(refusal).toContain('succession status');
+      const command = `succession apply --replicas ${end}`;
+      expect(expectStatus(await zk.run('plan', '--restart'), 5)).toContain(command);
       const { out } = await zk.run('status');
-      expect(out).toContain('kubernetes.md#without-the-run');
+      expect(out).toContain(command);
       expect(out).not.toMatch(/--target|--add|than the cluster file/);
       expect(out.includes('Do not restart zk-0')).toBe(from === 1);
 
-      await zk.helm({ listed: large });
-      const present = pods(large - 1);
-      const { lists = [] } = await zk.status();
-      const done = lists.flatMap(({ list, holders }) => (list.length === large ? holders : []));
-      const leader = `zk-${(await zk.modes(present)).indexOf('leader')}`;
-      const lacks = present.filter((pod) => !done.includes(pod));
-      expect(lacks).toHaveLength(from === 3 ? 2 : 1);
-      for (const pod of lacks.toSorted((a, b) => Number(a === leader) - Number(b === leader))) {
-        await zk.kubectl('delete', 'pod', pod);
-        await zk.whenWhole(present);
-      }
-      if (from === large) {
-        expect(JSON.stringify(await zk.findings())).toContain('data-zk-4');
+      const args = await resize(zk, end);
+      if (from === 5 && end === 5) {
+        expect(expectStatus(await zk.run(...args), 5)).toContain('delete pvc data-zk-4');
         await zk.kubectl('delete', 'pvc', 'data-zk-4');
       }
-      await zk.helm({ replicas: large });
-      await zk.whenWhole(pods(large));
-
-      expect(await verdict()).toMatchObject({ lost: noLoss(large) });
-      await expectSize(zk, large);
+      const said = expectStatus(await zk.run(...args), 0);
+      expect(said).toContain('SERVERS: "zk-0.zk-headless.');
+      expect(said).toContain('Restore the chart');
+      expect(requests.at(-1)).toBe(`${end} of ${end}`);
+      expect(await verdict()).toMatchObject({ lost: noLoss(end) });
+      await expectSize(zk, end);
     },
   );
+
+  test('a growth by hand is not finished with a pod that has elected another leader', sweep, async () => {
+    const zk = await install('elected', { replicas: 1, updateStrategy: 'OnDelete' });
+    await zk.write('/app', 20, pods(1));
+    await zk.helm({ replicas: 3, listed: 3 });
+    await zk.whenWhole();
+    await zk.helm({ replicas: 2 });
+    await zk.kubectl('delete', 'pvc', 'data-zk-2');
+    await expect.poll(() => zk.modes(), soon).toEqual(['standalone', 'none', 'none']);
+    const uids = await zk.uids();
+    expect(expectStatus(await zk.run(...(await resize(zk, 3))), 5)).toContain('could win an election');
+    expect(await zk.uids()).toEqual(uids);
+  });
 
   test(
     'a growth is rolled back, and the next one is refused until the claim that it has left is deleted',

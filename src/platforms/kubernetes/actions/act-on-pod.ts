@@ -4,6 +4,7 @@ import type { Action } from '../../../engine/contract/action.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import type { Pod } from '../api/objects.js';
+import { uidIn } from '../observe/container-instance.js';
 import { hasHold } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { resizeStep } from './await-chart.js';
@@ -12,23 +13,36 @@ import { emptyDisk, holdPod, releasePod } from './hold-pod.js';
 import { type PodWork, type Unfinished, unfinished } from './pod-work.js';
 import { awaitNewPod, evict, journalledPod } from './replace-pod.js';
 import { keepBeforeStart } from './keep-pod-disks.js';
+import { restartContainer } from './restart-container.js';
 
 export async function actOnPod(hosts: SetHosts, action: Action, context: ActionContext): Promise<Outcome> {
   const work = {
     hosts,
     api: { place: hosts.kubernetes, signal: context.signal },
     address: action.address,
-    context,
+    context: { ...context, instance: uidIn(context.instance) },
   };
   const end = hosts.resize === undefined ? 'chart-ready' : await resizeStep(work, hosts.resize, action);
   if (end !== 'chart-ready')
     return end ?? { kind: 'done', evidence: ['the StatefulSet has the new number of replicas'] };
-  return actOnJournalledPod(work, action);
+  return actOnJournalledPod(work, action, context.instance);
 }
 
-async function actOnJournalledPod(work: PodWork, action: Action): Promise<Outcome> {
+async function actOnJournalledPod(
+  work: PodWork,
+  action: Action,
+  instance: string | undefined,
+): Promise<Outcome> {
   const pod = await journalledPod(work);
   if (pod !== null && 'kind' in pod) return pod;
+  if (
+    pod !== null &&
+    work.hosts.keepsPods === true &&
+    (action.kind === 'restart' || action.kind === 'start')
+  ) {
+    const end = (await keepBeforeStart(work, action)) ?? (await restartContainer(work, pod, instance));
+    return end ?? { kind: 'done', evidence: ['the server has a new container'] };
+  }
   const end = await (pod === null ? afterOtherPod(work) : actOn(work, pod, action));
   return end ?? { kind: 'done', evidence: [`the pod had the UID ${work.context.instance ?? ''}`] };
 }

@@ -2,11 +2,14 @@
 
 import type { Action } from '../../../engine/contract/action.js';
 import { failed } from '../../../engine/contract/outcome.js';
+import type { Resize } from '../../../model/change/replicas.js';
 import { type ChartValues, describeValues } from '../../../planner/route/resize-stages.js';
 import { kubectlLine } from '../api/kubectl.js';
+import type { StatefulSet } from '../api/objects.js';
 import type { SetView } from '../api/read-set.js';
-import { listIn, type Resize, wrongPodFinding } from '../examine/resize-obstacles.js';
+import { listIn, wrongPodFinding } from '../examine/resize-obstacles.js';
 import { setObstacles } from '../examine/set-obstacles.js';
+import { listValue } from './list-value.js';
 import { awaitPod, claimObstacle, type PodWork, type Unfinished, unfinished } from './pod-work.js';
 import { awaitNewPod } from './replace-pod.js';
 
@@ -21,17 +24,20 @@ export async function resizeStep(
 ): Promise<'chart-ready' | Unfinished | null> {
   const answer = await work.hosts.view(work.context.signal, 0);
   if (answer.kind === 'failed') return failed(answer.reason, 'correct that');
-  const { replicas } = answer.value.set.spec;
-  const list = listIn(resize, answer.value, answer.value.set.spec.template.spec);
+  const { set } = answer.value;
+  const { replicas } = set.spec;
+  const list = listIn(resize, answer.value, set.spec.template.spec);
   if (list === null) return unfinished('unknown', 'the template has just been changed', 'resume the run');
   const before = { replicas, list };
   const position = resize.large.findIndex(({ address }) => address === work.address);
   if ((action.kind === 'retire' || action.kind === 'fence') && position >= resize.small.length) {
-    const needed = { replicas: Math.min(replicas, position), list };
+    // A growth that is undone early has no later step that would ask for the former list.
+    const isLast = position === resize.small.length && haveSmallList(resize, answer.value);
+    const needed = { replicas: Math.min(replicas, position), list: isLast ? resize.small : list };
     // A chart can derive its list from `replicas`. `setObstacles` knows when that is safe.
     return (
       (await leavingClaimObstacle(work, answer.value, needed)) ??
-      (await awaitValues(work, resize, { before, needed, isListFree: true })) ??
+      (await awaitValues(work, resize, { set, before, needed, isListFree: !isLast })) ??
       awaitNoPod(work)
     );
   }
@@ -39,7 +45,7 @@ export async function resizeStep(
   const needed = { replicas: Math.max(replicas, position + 1), list: action.ensemble };
   if (describeValues(needed) === describeValues(before)) return 'chart-ready';
   return (
-    (await awaitValues(work, resize, { before, needed, isListFree: false })) ??
+    (await awaitValues(work, resize, { set, before, needed, isListFree: false })) ??
     (position >= replicas
       ? awaitNewPod(work)
       : // The gate is too old now for an eviction.
@@ -51,7 +57,15 @@ export async function resizeStep(
   );
 }
 
+function haveSmallList(resize: Resize, view: SetView): boolean {
+  return resize.small.every(({ address }) => {
+    const pod = view.pods.get(address);
+    return pod !== undefined && listIn(resize, view, pod.spec) === resize.small;
+  });
+}
+
 interface ChartChange {
+  readonly set: StatefulSet;
   readonly before: ChartValues;
   readonly needed: ChartValues;
   readonly isListFree: boolean;
@@ -78,7 +92,9 @@ function awaitValues(work: PodWork, resize: Resize, change: ChartChange): Promis
     const hasList = isListFree || list?.length === needed.list.length;
     return spec.replicas === needed.replicas && hasList ? null : waiting;
   };
-  context.request?.(`Now change the chart: ${request}. The run goes on when it sees that.`);
+  const value = listValue(hosts, change.set, needed.list);
+  const toPaste = value === null ? '' : ` The list, ${value.place}:\n${value.line}`;
+  context.request?.(`Now change the chart: ${request}. The run goes on when it sees that.${toPaste}`);
   return awaitPod(work, remedy, look, operatorLimitMs);
 }
 

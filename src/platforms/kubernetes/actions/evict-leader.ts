@@ -5,10 +5,10 @@
 // While the pod exists, its closed port refuses each client at once.
 
 import type { Address } from '../../../model/ensemble.js';
-import { knownServer } from '../../../servers/site.js';
 import { withLimit } from '../../../time/limit.js';
 import { awaitSuccessor } from '../../../servers/change/await-successor.js';
 import type { Pod } from '../api/objects.js';
+import { endServer } from './pod-server.js';
 import type { PodWork, Unfinished } from './pod-work.js';
 import { evict } from './replace-pod.js';
 
@@ -21,12 +21,10 @@ export async function evictLeader(
   pod: Pod,
   successors: readonly Address[],
 ): Promise<Unfinished | null> {
-  const { hosts, address, context } = work;
+  const { hosts, context } = work;
   const refusal = await evict(work, pod, 'dry-run');
   if (refusal !== null) return refusal;
-  const script = `pid=$(${knownServer(hosts.cluster, address).commands.running}\n) && kill "$pid"`;
-  // The end of the container can break the connection, so the answer says nothing.
-  await hosts.transport.run(address, script, { timeoutMs: 10_000, signal: context.signal });
+  await endServer(work);
   await withLimit({ limitMs: electionLimitMs, stop: context.signal }, ({ signal }) =>
     awaitSuccessor(hosts.reach, successors, signal),
   );

@@ -2,7 +2,6 @@
 
 import type { MemberFinding } from '../../../engine/contract/member-checks.js';
 import { failed } from '../../../engine/contract/outcome.js';
-import { sendFourLetterWord } from '../../../clients/zookeeper/four-letter.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import { whyPodIsDown } from '../examine/pod-findings.js';
@@ -10,6 +9,7 @@ import { setObstacles } from '../examine/set-obstacles.js';
 import { crashLoopRestarts } from '../observe/pod-conditions.js';
 import { podState } from '../observe/pod-state.js';
 import { evictionRemedy, evictPod, orderedReadyFault } from './end-pod.js';
+import { whyNotListening } from './pod-server.js';
 import {
   afterFailure,
   awaitPod,
@@ -67,7 +67,6 @@ const stuckLimitMs = 60_000;
 export function awaitNewPod(work: PodWork): Promise<Unfinished | null> {
   const { hosts, address, context, api } = work;
   const { signal } = context;
-  const { dial, clientPort, access } = hosts.reach;
   let stuckSinceMs = Infinity;
   return awaitPod(work, `find the cause: ${kubectlLine(api.place, 'describe', 'pod', address)}`, async () => {
     const answer = await hosts.view(signal, 0);
@@ -81,16 +80,7 @@ export function awaitNewPod(work: PodWork): Promise<Unfinished | null> {
       (state.kind === 'crashed' && state.restarts >= crashLoopRestarts);
     const cause = isLost ? await whyPodIsDown(hosts, view, address, signal) : null;
     if (cause !== null) return notReturned(cause);
-    if (state.kind !== 'runs') return state.reason;
-    const srvr = await sendFourLetterWord(dial(address), clientPort(address), 'srvr', {
-      timeoutMs: 2000,
-      signal,
-      access,
-    });
-    if (srvr.kind === 'answered') return srvr.text === '' ? 'its server does not answer yet' : null;
-    return srvr.kind === 'refused'
-      ? 'its server does not listen yet'
-      : `its server does not answer: ${srvr.reason}`;
+    return state.kind === 'runs' ? whyNotListening(work) : state.reason;
   });
 }
 

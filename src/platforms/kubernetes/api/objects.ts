@@ -63,7 +63,9 @@ const containerState = z
   .object({
     running: z.object({ startedAt: z.string().default('') }).optional(),
     waiting: z.object(said).optional(),
-    terminated: z.object({ reason: said.reason, exitCode: z.int() }).optional(),
+    terminated: z
+      .object({ reason: said.reason, exitCode: z.int(), startedAt: z.string().nullish() })
+      .optional(),
   })
   .default({});
 

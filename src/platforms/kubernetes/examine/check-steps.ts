@@ -6,6 +6,7 @@ import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/
 import { missingFrom } from '../../../model/change.js';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
+import { keepsPods } from '../../../planner/work/stage-work.js';
 import { evictPod, evictionRemedy, orderedReadyFault } from '../actions/end-pod.js';
 import { secondPodName, trySecondPod } from '../actions/second-pod.js';
 import {
@@ -27,7 +28,7 @@ import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
 export async function checkPodSteps(
   cluster: SetCluster,
   view: SetView,
-  { stages }: PlannedSteps,
+  { stages, halfDone }: PlannedSteps,
   signal: AbortSignal,
 ): Promise<readonly HostProblem[]> {
   const api = { place: cluster.kubernetes, signal };
@@ -51,7 +52,9 @@ export async function checkPodSteps(
   const pods = [...new Set(evicted.map(({ host }) => host))];
   const rebuilt = stages.flatMap(({ fresh }) => fresh).filter((address) => !added.includes(address));
   const problems = await Promise.all([
-    added.length + leaving.length === 0 ? [] : checkResize(cluster, view, added, signal),
+    added.length + leaving.length === 0
+      ? []
+      : checkResize(cluster, view, { added, isBegun: halfDone !== undefined }, signal),
     ...pods.map((address) =>
       checkStop(
         cluster,
@@ -63,17 +66,18 @@ export async function checkPodSteps(
     ),
     ...rebuilt.map((address) => checkRebuild(cluster, view, address, api)),
   ]);
-  return [...problems.flat(), ...imageHints(cluster, view, pods)];
+  return [...problems.flat(), ...(keepsPods({ stages }) ? [] : imageHints(cluster, view, pods))];
 }
 
 async function checkResize(
   cluster: SetCluster,
   view: SetView,
-  added: readonly Address[],
+  { added: all, isBegun }: { readonly added: readonly Address[]; readonly isBegun: boolean },
   signal: AbortSignal,
 ): Promise<readonly HostProblem[]> {
   const { metadata, spec } = view.set;
-  if (podsNamedIn(metadata.name, spec.template.spec).join() !== wantedPods(view.set).join())
+  const added = all.filter((pod) => !view.pods.has(pod));
+  if (!isBegun && podsNamedIn(metadata.name, spec.template.spec).join() !== wantedPods(view.set).join())
     return [
       hostFault(
         'the StatefulSet',

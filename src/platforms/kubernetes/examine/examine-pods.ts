@@ -12,7 +12,7 @@ import {
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { notAvailable, type CheckVerdict, type Verdicts } from '../../../engine/contract/verdict.js';
 import { defectFault } from '../../../engine/observe/member-problems.js';
-import { type Address, describeEnsemble, sameEnsemble } from '../../../model/ensemble.js';
+import { type Address, describeEnsemble, sameEnsemble, type Ensemble } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { checkMembers, type MemberSource } from '../../../servers/examine/check-members.js';
 import { watchAnswers, withPlatformCheck } from '../../../servers/examine/lost-answers.js';
@@ -28,6 +28,7 @@ import { observePod, sameMomentMs } from '../observe/observe-pod.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { checkPodSteps } from './check-steps.js';
 import { checkClaims } from './deleted-claims.js';
+import { checkKeptPods } from './kept-pods.js';
 import { leftoverClaims, readyWithoutService, templateFindings, whyPodIsDown } from './pod-findings.js';
 import { errorsInLog } from './pod-log.js';
 import { podRemedy } from './pod-remedies.js';
@@ -39,6 +40,7 @@ import { servingLeader } from '../../../servers/history/served-history.js';
 import { podState, hasJustRestarted } from '../observe/pod-state.js';
 import type { SetView } from '../api/read-set.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
+import { checkWaitingPods } from './waiting-pods.js';
 
 type ObserveService = (address: Address) => Promise<ServiceObservation>;
 
@@ -49,7 +51,7 @@ export async function examinePods(
   observeService: ObserveService,
   signal: AbortSignal,
 ): Promise<Examination> {
-  const { plan, depth, members, clusterFile = '' } = request;
+  const { plan, depth, members, clusterFile = '', passingLists = [] } = request;
   const source: MemberSource<ConfiguredMember> = {
     ...hosts,
     signal,
@@ -57,11 +59,13 @@ export async function examinePods(
     canRecover: true,
     readMember: (service) => readPodMember(hosts, service, signal),
     peersOf: ({ peers }) => peers,
-    rules: [(all) => fileMismatches(all, []), settingFindings],
+    rules: [(all) => fileMismatches(all, passingLists), settingFindings],
   };
   const checked = await checkMembers(source, request);
   const services = checked.answers.map(({ service }) => service);
-  const otherLists = membersRead(checked.answers).flatMap((member) => otherListOf(hosts, member));
+  const otherLists = membersRead(checked.answers).flatMap((member) =>
+    otherListOf(hosts, member, passingLists),
+  );
   const answer = await hosts.view(signal, sameMomentMs);
   if (answer.kind === 'failed') {
     const lost = new Map(members.map((pod) => [pod, answer.reason]));
@@ -73,9 +77,9 @@ export async function examinePods(
   }
   const view = answer.value;
   const causes = await Promise.all(members.map((address) => whyPodIsDown(hosts, view, address, signal)));
-  // A run begins with one server list, also if it will change the size.
+  // A run that changes the size begins with one server list too, unless it ends such a change.
   const { resize, ...unchanged } = hosts;
-  const [obstacle] = [...setObstacles(unchanged, view), ...otherLists];
+  const [obstacle] = [...setObstacles(passingLists.length === 0 ? unchanged : hosts, view), ...otherLists];
   const isStatus = plan === undefined && depth !== 'causes' && depth !== 'hosts';
   const ofSet = isStatus
     ? [
@@ -116,7 +120,12 @@ export async function examinePods(
       obstacle === undefined ? await checkPodSteps(watched, view, plan, signal) : [defectFault(obstacle)];
     if (ofSteps.some(({ kind }) => kind !== 'hint')) return ofSteps;
     const work = { hosts: watched, signal, ...(request.say && { say: request.say }) };
-    return [...(await plannedPodDisks(work, request, findings)), ...ofSteps];
+    return [
+      ...(await plannedPodDisks(work, request, findings)),
+      ...(await checkWaitingPods(watched, plan, observeService)),
+      ...(await checkKeptPods(watched, view, plan)),
+      ...ofSteps,
+    ];
   });
   const unread = new Map([
     ...lost,
@@ -167,8 +176,11 @@ function unreadDisks(
 function otherListOf(
   { cluster }: SetHosts,
   { address, observed: { ensemble, observers = [] } }: ConfiguredMember,
+  passingLists: readonly Ensemble[],
 ): readonly MemberFinding[] {
-  if (ensemble === null || (sameEnsemble(ensemble, cluster.ensemble) && observers.length === 0)) return [];
+  const lists = [cluster.ensemble, ...passingLists];
+  if (ensemble === null || (lists.some((list) => sameEnsemble(ensemble, list)) && observers.length === 0))
+    return [];
   const seen = `its server list has ${describeEnsemble([...ensemble, ...observers])}, but the pods of the StatefulSet are ${describeEnsemble(cluster.ensemble)}`;
   return [memberFinding('other-list', address, seen, sizeRemedy)];
 }

@@ -1,6 +1,7 @@
 // Which states of a StatefulSet are safe while a run changes its size. Pure.
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { Resize } from '../../../model/change/replicas.js';
 import { addressesIn, type Ensemble, fitsOneQuorum } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import type { PodSpec } from '../api/objects.js';
@@ -8,12 +9,6 @@ import { kubectlLine } from '../api/kubectl.js';
 import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetPlace } from '../cluster-file.js';
 import { outdatedPods } from '../observe/pod-state.js';
-
-/** The two server lists of a run. A rollback has the same ones. */
-export interface Resize {
-  readonly small: Ensemble;
-  readonly large: Ensemble;
-}
 
 /** The list of the run that a pod gets from `spec`. Null: it gets another one. */
 export function listIn({ small, large }: Resize, { set }: SetView, spec: PodSpec): Ensemble | null {

@@ -1,6 +1,7 @@
 // What keeps every run on a StatefulSet from stopping a pod. Pure. `status`, a plan, each gate and each action ask this.
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { Resize } from '../../../model/change/replicas.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { resolvesNamesAgain } from '../../../model/family.js';
 import { formatList } from '../../../model/wording.js';
@@ -10,7 +11,7 @@ import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, outdatedPods } from '../observe/pod-state.js';
 import { votingPods } from '../observe/set-hosts.js';
-import { type Resize, resizeObstacle } from './resize-obstacles.js';
+import { resizeObstacle } from './resize-obstacles.js';
 import { noAnswerRemedy } from '../api/kubectl.js';
 
 type SetRule = (cluster: SetCluster, view: SetView) => MemberFinding | null;
@@ -48,7 +49,7 @@ const unreadServers: SetRule = ({ found: { unread, isUnanswered, container } }) 
 
 /** The remedy for pods and server lists that do not fit. */
 export const sizeRemedy =
-  'if a run of --replicas is open, resume it. If the size was changed by hand and no pod has restarted since, undo that change in the chart. Otherwise read docs/how-to/kubernetes.md#without-the-run before you delete a pod';
+  'if a run of --replicas is open, resume it. If it was abandoned, `succession status` names the --replicas that ends it. If the size was changed by hand and no pod has restarted since, undo that change in the chart. Otherwise read docs/how-to/kubernetes.md#without-the-run before you delete a pod';
 
 const otherSize: SetRule = (cluster, { set, pods }) => {
   const [voters, wanted] = [addressesIn(votingPods(cluster)), wantedPods(set)];

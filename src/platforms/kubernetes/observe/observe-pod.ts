@@ -5,6 +5,7 @@ import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import type { SetCluster } from '../cluster-file.js';
 import { type SetView, wantedPods, podInName } from '../api/read-set.js';
+import { containerInstance } from './container-instance.js';
 import { hasHold, hasOldTemplate, isReleasable, podState } from './pod-state.js';
 import { type SetHosts, votingPods } from './set-hosts.js';
 
@@ -34,25 +35,29 @@ export function withComparableList(cluster: SetCluster, service: ServiceObservat
   return fits ? { ...service, ensemble: null } : service;
 }
 
-function podInstance(view: SetView, address: Address): HostInstance {
+function podInstance({ keepsPods, found }: SetHosts, view: SetView, address: Address): HostInstance {
   const pod = view.pods.get(address);
-  const instance = { id: pod?.metadata.uid ?? '', isOutdated: hasOldTemplate(view, address) };
+  const instance =
+    keepsPods === true && pod !== undefined
+      ? { id: containerInstance(pod, found.container), isOutdated: false }
+      : { id: pod?.metadata.uid ?? '', isOutdated: hasOldTemplate(view, address) };
   if (pod === undefined || !hasHold(pod)) return instance;
   return { ...instance, hold: isReleasable(pod) ? 'disk-unchanged' : 'disk-changed' };
 }
 
 async function observeOnce<Observed extends HostObservation>(
-  { view, found }: SetHosts,
+  hosts: SetHosts,
   address: Address,
   signal: AbortSignal,
   readFiles: () => Promise<Observed | HostUnknown>,
 ): Promise<Observed | HostUnknown> {
+  const { view, found } = hosts;
   const unknown = { kind: 'unknown', address } as const;
   const answer = await view(signal, sameMomentMs);
   if (answer.kind === 'failed')
     return { ...unknown, obstacle: 'no-answer', cause: 'api', reason: answer.reason };
   const state = podState(answer.value, address, found.container);
-  const instance = podInstance(answer.value, address);
+  const instance = podInstance(hosts, answer.value, address);
   switch (state.kind) {
     case 'changes':
       return { ...unknown, obstacle: 'busy', reason: state.reason };

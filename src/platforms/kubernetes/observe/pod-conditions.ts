@@ -79,7 +79,9 @@ function cacheConditions(
     const pod = view.pods.get(address);
     if (pod === undefined) return 0;
     const own = pod.status.containerStatuses.find(({ name }) => name === found.container);
-    const startedMs = Date.parse(own?.state.running?.startedAt ?? '') || Infinity;
+    // A new container keeps the address of its pod.
+    const startedMs =
+      Date.parse(own?.lastState.terminated?.startedAt ?? own?.state.running?.startedAt ?? '') || Infinity;
     return Math.min(startedMs, firstSeen.get(pod.metadata.uid) ?? view.nowMs) + cacheMs - view.nowMs;
   };
   const about = expectation.serving.filter((address) => leftMsOf(address) > 0);

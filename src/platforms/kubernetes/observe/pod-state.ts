@@ -101,12 +101,17 @@ function whyNotRunning({ status }: Pod, container: string): PodState | null {
 /** A server that can't load its data ends within this time. The status of its pod follows some seconds later. */
 const shortLifeMs = 30_000;
 
-export function hasJustRestarted({ pods, nowMs }: SetView, address: Address, container: string): boolean {
+export function hasJustRestarted(
+  { pods, nowMs }: SetView,
+  address: Address,
+  container: string,
+  withinMs: number = shortLifeMs,
+): boolean {
   const own = pods.get(address)?.status.containerStatuses.find(({ name }) => name === container);
   return (
     own !== undefined &&
     own.restartCount > 0 &&
-    nowMs - Date.parse(own.state.running?.startedAt ?? '') < shortLifeMs
+    nowMs - Date.parse(own.state.running?.startedAt ?? '') < withinMs
   );
 }
 

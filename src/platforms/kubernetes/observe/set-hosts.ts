@@ -2,6 +2,7 @@
 
 import type { ClientReach } from '../../../clients/zookeeper/access.js';
 import type { Ports } from '../../../cluster-file/server-keys.js';
+import type { Resize } from '../../../model/change/replicas.js';
 import { type Address, type Ensemble, ensembleOf } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
 import { siteReach } from '../../../servers/access/client-access.js';
@@ -11,7 +12,6 @@ import { execTransport } from '../api/exec-transport.js';
 import { podConnector } from '../api/port-forward.js';
 import { ordinalOf, podInName, type RecentView, recentViews } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
-import type { Resize } from '../examine/resize-obstacles.js';
 import { kubernetesTraits } from '../traits.js';
 
 /** A StatefulSet, and all ways to reach its pods. */
@@ -22,6 +22,8 @@ export interface SetHosts extends SetCluster {
   readonly view: RecentView;
   /** Set for a run that changes the size. */
   readonly resize?: Resize;
+  /** Set for a run that restarts only the containers. */
+  readonly keepsPods?: true;
 }
 
 export function setHosts(described: SetCluster): SetHosts {
@@ -86,6 +88,8 @@ export function siteOfSet(described: SetCluster): Site {
     },
     security,
     ensemble: votingPods(described),
+    // Our tunnels and the probes of the chart. The proxy of a service mesh connects from another address.
+    ownClients: ['127.0.0.1', '::1'],
     // A certificate has the full name of its pod.
     hosts: pods.map(({ address, names }) => ({
       address,

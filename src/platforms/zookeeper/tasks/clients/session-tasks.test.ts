@@ -6,7 +6,8 @@ import type { Task } from '../../../../engine/contract/task.js';
 import { eventMessage } from '../../../../engine/journal/event-registry.js';
 import { resumeRun } from '../../../../engine/lifecycle/lifecycle.js';
 import type { Transport } from '../../../../remote/transport.js';
-import { lastingCount, sessionTasks } from './session-tasks.js';
+import { lastingCount, sessionTasks } from '../../../../servers/clients/session-tasks.js';
+import { clientReach } from '../../observe/host-view.js';
 
 test.each([
   [[], undefined],
@@ -45,7 +46,10 @@ async function trialWith(back: number) {
     close: async () => undefined,
   };
   trial.runTasks = {
-    ...sessionTasks(clusterOf(hosts), transport, trial.plan),
+    ...sessionTasks(
+      { cluster: clusterOf(hosts), transport, reach: clientReach(clusterOf(hosts)) },
+      trial.plan,
+    ),
     beforeRun: () => [firstCount],
   };
   return trial;

@@ -471,7 +471,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'address of a socket',
-    files: [...inZookeeper('tasks/clients/read-clients'), 'servers/host/socket-address'],
+    files: ['servers/clients/read-clients', 'servers/host/socket-address'],
     seeds: [
       '0100007F:0885',
       '0000000000000000FFFF00000100007F:0885',

@@ -4,20 +4,19 @@
 // looks like one that is cut off, so only the loss of a majority stops the run. A client with a new session counts as back. So
 // the report has what followed-sessions.ts finds out.
 
-import type { ClientSessions } from '../../../../engine/contract/client-sessions.js';
-import { offer } from '../../../../engine/contract/next-command.js';
-import type { RunTasks, Task, TaskContext, TaskReading } from '../../../../engine/contract/task.js';
-import { type Address, addressesIn, noObservers } from '../../../../model/ensemble.js';
-import { countWords } from '../../../../model/wording.js';
-import { connectionString, expectedGapMs } from '../../../../planner/client-impact.js';
-import { observersAtEnd } from '../../../../planner/observer-changes.js';
-import type { Plan, Stage } from '../../../../planner/plan.js';
-import { notRebuiltYet } from '../../../../planner/stage-state.js';
-import type { Transport } from '../../../../remote/transport.js';
-import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
-import { hostView } from '../../observe/host-view.js';
+import type { ClientSessions } from '../../engine/contract/client-sessions.js';
+import { offer } from '../../engine/contract/next-command.js';
+import type { RunTasks, Task, TaskContext, TaskReading } from '../../engine/contract/task.js';
+import { type Address, addressesIn, noObservers } from '../../model/ensemble.js';
+import { countWords } from '../../model/wording.js';
+import { connectionString, expectedGapMs } from '../../planner/client-impact.js';
+import { observersAtEnd } from '../../planner/observer-changes.js';
+import type { Plan, Stage } from '../../planner/plan.js';
+import { notRebuiltYet } from '../../planner/stage-state.js';
+import { hasPods } from '../../planner/work/stage-work.js';
+import { type SiteHosts, serverView } from '../site.js';
 import { readConnections } from './read-clients.js';
-import { shorterThan } from './short-sessions.js';
+import { shorterThan, type SessionHosts } from './short-sessions.js';
 import { applicationSessions, endedSessions, followed } from './followed-sessions.js';
 
 /** Client libraries wait up to some seconds between two attempts, and a gate has given them some seconds already. */
@@ -29,16 +28,16 @@ type Count =
   | { readonly kind: 'unknown'; readonly reason: string };
 
 /** The count before the run, and the comparison after each stage. Read-only. */
-export function sessionTasks(cluster: Cluster, transport: Transport, plan: Plan): RunTasks {
+export function sessionTasks(site: Omit<SessionHosts, 'signal'>, plan: Plan): RunTasks {
   const { from, down, gone, stages, observers = noObservers } = plan;
   const countOn = (servers: readonly Address[], signal: AbortSignal): Promise<Count> =>
-    countConnections({ cluster, transport, signal }, servers);
+    countConnections({ ...site, signal }, servers);
   const first = readingTask('sessions', 'count the sessions of the clients', async ({ signal, sleep }) => {
     const servers = addressesIn(from, observers.from).filter((address) => !down.includes(address));
     const count = await countOn(servers, signal);
     if (count.kind === 'unknown') return notCounted(count.reason);
     if (count.connections === 0) return counted({ connections: 0, missing: 0 }, 'no client is connected');
-    const hosts = { cluster, transport, signal };
+    const hosts = { ...site, signal };
     const earlier = new Set((await applicationSessions(hosts, servers))?.map(({ id }) => id));
     // A monitor that asks `ruok` has a connection for a moment only.
     await sleep(pollMs / 2, signal);
@@ -71,7 +70,7 @@ export function sessionTasks(cluster: Cluster, transport: Transport, plan: Plan)
         );
         const count = await awaitConnections(before, () => countOn(servers, context.signal), context);
         if (count.kind === 'unknown') return notCounted(count.reason);
-        const ended = await endedSessions({ cluster, transport, signal: context.signal }, servers, context);
+        const ended = await endedSessions({ ...site, signal: context.signal }, servers, context);
         return judge(
           plan,
           stage,
@@ -97,8 +96,8 @@ export function lastingCount(counts: readonly number[]): number | undefined {
   return counts.length === 0 ? undefined : Math.min(...counts.slice(-2));
 }
 
-async function countConnections(hosts: ClusterHosts, servers: readonly Address[]): Promise<Count> {
-  const listed = servers.filter((address) => hostView(hosts.cluster, address) !== undefined);
+async function countConnections(hosts: SiteHosts, servers: readonly Address[]): Promise<Count> {
+  const listed = servers.filter((address) => serverView(hosts.cluster, address) !== undefined);
   const readings = await Promise.all(listed.map((address) => readConnections(hosts, address)));
   let connections = 0;
   for (const reading of readings) {
@@ -110,7 +109,7 @@ async function countConnections(hosts: ClusterHosts, servers: readonly Address[]
 }
 
 /** Whether each of these servers has shown that no client is connected to it. */
-export async function haveNoClients(hosts: ClusterHosts, servers: readonly Address[]): Promise<boolean> {
+export async function haveNoClients(hosts: SiteHosts, servers: readonly Address[]): Promise<boolean> {
   const count = await countConnections(hosts, servers);
   return count.kind === 'known' && count.connections === 0;
 }
@@ -152,7 +151,8 @@ function judge(
   const message = `${missing} of ${countWords(before, 'client connection')} did not come back after stage ${stage.number}`;
   // The stage of a rollback has no planned steps. It is the remedy for missing clients, so they do not stop it.
   const isRollback = stage.steps.length === 0 && stage.kind !== 'observers';
-  if (missing * 2 <= before || isRollback)
+  // A run on pods has no later stage that a stop could prevent.
+  if (missing * 2 <= before || isRollback || hasPods(plan))
     return counted({ ...found, stage: stage.number, missing }, message);
   const members = connectionString(plan, addressesIn(stage.ensemble));
   return {

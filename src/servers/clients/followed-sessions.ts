@@ -1,20 +1,19 @@
 // Follows the sessions of applications through a run by their ids. The servers list them with `cons`, or on the admin server.
 
-import { withoutOwn } from '../../../../clients/own-connections.js';
-import type { ConnectedSession } from '../../../../clients/zookeeper/session-timeouts.js';
-import type { ClientSessions, Sessions } from '../../../../engine/contract/client-sessions.js';
-import type { TaskContext } from '../../../../engine/contract/task.js';
-import type { Address } from '../../../../model/ensemble.js';
-import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
+import { withoutOwn } from '../../clients/own-connections.js';
+import type { ConnectedSession } from '../../clients/zookeeper/session-timeouts.js';
+import type { ClientSessions, Sessions } from '../../engine/contract/client-sessions.js';
+import type { TaskContext } from '../../engine/contract/task.js';
+import type { Address } from '../../model/ensemble.js';
 import { readConnections } from './read-clients.js';
-import { listSessions } from './short-sessions.js';
+import { listSessions, type SessionHosts } from './short-sessions.js';
 
 /** More would make journal and report too large. */
 const maxFollowed = 20_000;
 
 /** The sessions without our own, of which only the host knows those that come through a tunnel. Null: not known. Read-only. */
 export async function applicationSessions(
-  hosts: ClusterHosts,
+  hosts: SessionHosts,
   servers: readonly Address[],
 ): Promise<readonly ConnectedSession[] | null> {
   const answers = await Promise.all(
@@ -42,7 +41,7 @@ const handshakeMs = 1000;
 
 /** The sessions from before the run that no server has now. Null: not known. Read-only. */
 export async function endedSessions(
-  hosts: ClusterHosts,
+  hosts: SessionHosts,
   servers: readonly Address[],
   { journal, sleep }: TaskContext,
 ): Promise<Sessions | null> {

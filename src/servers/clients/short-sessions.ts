@@ -1,20 +1,25 @@
 // Lists the connected sessions, and finds those whose timeout is shorter than the gap that a plan expects.
 
-import { readWithOwnEnds, withoutOwn } from '../../../../clients/own-connections.js';
-import { serverReach } from '../../../../clients/zookeeper/access.js';
-import { type AdminPlace, adminPlaceIn } from '../../../../clients/zookeeper/admin-server.js';
-import { type ConnectedSession, readSessions } from '../../../../clients/zookeeper/session-timeouts.js';
-import type { ShortSessions } from '../../../../engine/contract/client-sessions.js';
-import type { Address } from '../../../../model/ensemble.js';
-import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
-import { clientReach } from '../../observe/host-view.js';
-import { observeHost } from '../../../../servers/read/observe-host.js';
+import { readWithOwnEnds, withoutOwn } from '../../clients/own-connections.js';
+import { serverReach, type ClientReach } from '../../clients/zookeeper/access.js';
+import { type AdminPlace, adminPlaceIn } from '../../clients/zookeeper/admin-server.js';
+import { type ConnectedSession, readSessions } from '../../clients/zookeeper/session-timeouts.js';
+import type { ShortSessions } from '../../engine/contract/client-sessions.js';
+import type { Address } from '../../model/ensemble.js';
+import { observeHost } from '../read/observe-host.js';
+import type { SiteHosts } from '../site.js';
+import { ofApplications } from './read-clients.js';
+
+/** A site whose hosts and client ports can be asked. */
+export interface SessionHosts extends SiteHosts {
+  readonly reach: ClientReach;
+}
 
 const maxGroups = 200;
 
 /** Null if a member does not tell the timeouts of its sessions. Read-only; never throws. */
 export async function readShortSessions(
-  hosts: ClusterHosts,
+  hosts: SessionHosts,
   members: readonly Address[],
   expectedGapMs: number,
 ): Promise<ShortSessions | null> {
@@ -24,17 +29,16 @@ export async function readShortSessions(
 
 /** The sessions on these members, without those that this process has opened directly. Null if a member does not tell. */
 export async function listSessions(
-  hosts: ClusterHosts,
+  hosts: SessionHosts,
   members: readonly Address[],
 ): Promise<readonly ConnectedSession[] | null> {
-  const reach = clientReach(hosts.cluster);
   const answers = await Promise.all(
     members.map(async (member) => {
-      const server = serverReach(reach, member);
+      const server = serverReach(hosts.reach, member);
       const { answer, own } = await readWithOwnEnds(server.address, () =>
         readSessions(server, () => adminOf(hosts, member), hosts.signal),
       );
-      return answer && withoutOwn(own, answer);
+      return answer && withoutOwn(own, ofApplications(hosts.cluster, answer));
     }),
   );
   return answers.includes(null) ? null : answers.flatMap((answer) => answer ?? []);
@@ -51,7 +55,7 @@ export function shorterThan(expectedGapMs: number, all: readonly ConnectedSessio
   return { expectedGapMs, sessions: sessions.slice(0, maxGroups) };
 }
 
-async function adminOf(hosts: ClusterHosts, member: Address): Promise<AdminPlace | null> {
+async function adminOf(hosts: SessionHosts, member: Address): Promise<AdminPlace | null> {
   const host = await observeHost(hosts, member);
   return host.kind === 'observed' ? adminPlaceIn(host.settings) : null;
 }

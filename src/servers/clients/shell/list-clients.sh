@@ -4,7 +4,7 @@
 #
 # The columns of /proc/net/tcp: 2 local end, 3 remote end, 4 state (01 is established), 8 account, 10 inode.
 
-. ../../../../../servers/read/shell/host.sh
+. ../../read/shell/host.sh
 : "${client_port?}" # The client port in the cluster file.
 
 # Reads the output of `ls -l /proc/PID/fd`, and prints the inode of each socket.

@@ -1,0 +1,66 @@
+// The step of `--keep-pods`: ends the server, and waits until Kubernetes has started its container again.
+
+import { failed } from '../../../engine/contract/outcome.js';
+import { kubectlLine } from '../api/kubectl.js';
+import type { Pod } from '../api/objects.js';
+import { whyPodIsDown } from '../examine/pod-findings.js';
+import { containerInstance, restartsOf } from '../observe/container-instance.js';
+import { podState, isReady } from '../observe/pod-state.js';
+import { whyNotListening, endServer } from './pod-server.js';
+import { podLimitMs, type Unfinished, type PodWork, awaitPod, unfinished } from './pod-work.js';
+import { evict, awaitNewPod } from './replace-pod.js';
+
+/** From SIGTERM until the status of the pod shows the end of the container. */
+const endLimitMs = 60_000;
+/** Kubernetes delays each further start of a container, up to this time. */
+const longestDelayMs = 300_000;
+
+/** Ends only the container `instance`, and only if the disruption budget would allow an eviction. */
+export async function restartContainer(
+  work: PodWork,
+  pod: Pod,
+  instance: string | undefined,
+): Promise<Unfinished | null> {
+  const { container } = work.hosts.found;
+  if (containerInstance(pod, container) !== instance)
+    return unfinished('unknown', 'the container has restarted before this step', 'resume the run');
+  const isRunning = pod.status.containerStatuses.some(
+    ({ name, state }) => name === container && state.running !== undefined,
+  );
+  if (isRunning) {
+    const refusal = isReady(pod) ? await evict(work, pod, 'dry-run') : null;
+    if (refusal !== null) return refusal;
+    await endServer(work);
+  }
+  return awaitNextContainer(work, pod);
+}
+
+function awaitNextContainer(work: PodWork, before: Pod): Promise<Unfinished | null> {
+  const { hosts, address, context, api } = work;
+  const { container } = hosts.found;
+  const remedy = `if its server does not run, give it a new pod, and resume the run: ${kubectlLine(api.place, 'delete', 'pod', address)}`;
+  const endsByMs = performance.now() + endLimitMs;
+  const look = async (): Promise<string | Unfinished | null> => {
+    const answer = await hosts.view(context.signal, 0);
+    if (answer.kind === 'failed') return answer.reason;
+    const view = answer.value;
+    const [pod, state] = [view.pods.get(address), podState(view, address, container)];
+    if (pod?.metadata.uid !== before.metadata.uid) return awaitNewPod(work);
+    const starts = restartsOf(pod, container) - restartsOf(before, container);
+    if (state.kind === 'runs') {
+      if (starts > 0) return whyNotListening(work);
+      const seen = 'its container has not ended';
+      return performance.now() > endsByMs
+        ? failed(`${seen} in ${endLimitMs / 1000} s`, remedy)
+        : `${seen} yet`;
+    }
+    if (state.kind !== 'crashed') return state.reason;
+    if (starts === 0) return 'Kubernetes has not started its container again yet';
+    // A first start can fail because DNS has dropped the pod while it was not Ready.
+    const cause = starts > 1 ? await whyPodIsDown(hosts, view, address, context.signal) : null;
+    return cause === null
+      ? state.reason
+      : failed(`its new container does not run: ${cause.seen}`, remedy, cause.log);
+  };
+  return awaitPod(work, remedy, look, podLimitMs + longestDelayMs);
+}

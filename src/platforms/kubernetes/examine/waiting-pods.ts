@@ -1,0 +1,45 @@
+// A run that ends a half-done growth has not seen the new pods begin. The proof takes one that has not joined yet for empty.
+//
+// Example: zk-1 and zk-2 have elected each other beside a standalone zk-0, and zk-2 was taken away again. zk-1 has the higher
+// epoch now. If zk-0 restarted, it would take the empty tree of zk-1.
+
+import type { PlannedSteps } from '../../../engine/contract/examination.js';
+import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { spell } from '../../../engine/contract/next-command.js';
+import { type Address, idOf } from '../../../model/ensemble.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import { hostDisk } from '../../../servers/disk/host-disk.js';
+import type { HostReach } from '../../../servers/host/run-script.js';
+import { podDiskSite } from '../actions/pod-disk-site.js';
+import type { SetHosts } from '../observe/set-hosts.js';
+
+/** Read-only. */
+export async function checkWaitingPods(
+  hosts: SetHosts & HostReach,
+  { from, halfDone = [] }: PlannedSteps,
+  observeService: (address: Address) => Promise<ServiceObservation>,
+): Promise<readonly HostProblem[]> {
+  const { ownerOf } = podDiskSite(hosts, hosts.transport, hosts.signal);
+  const added = halfDone.filter(({ address, installed }) => installed && idOf(from, address) === undefined);
+  const problems = added.map(async ({ address }) => {
+    const { mode } = await observeService(address);
+    if (mode === 'follower' || mode === 'leader') return [];
+    const owner = ownerOf(address);
+    const disk = owner === undefined ? null : await hostDisk(hosts, owner);
+    if (disk?.kind !== 'listed')
+      return [
+        hostFault(
+          address,
+          `its disk was not read: ${disk?.reason ?? 'its folders are not known'}`,
+          'try again',
+        ),
+      ];
+    const { files, currentEpoch } = disk.listing;
+    if (currentEpoch === 0 && files.every(({ zxid }) => zxid === 0n)) return [];
+    const remedy = `take it away first: ${spell({ kind: 'replicas', count: from.length })}`;
+    return [
+      hostFault(address, 'it has not joined, but has data with which it could win an election', remedy),
+    ];
+  });
+  return (await Promise.all(problems)).flat();
+}
