@@ -60,6 +60,7 @@ test.each([
   if (start.kind !== 'other-lists') throw new Error(`the plan starts from ${start.kind}`);
   const message = JSON.stringify(otherListError(cluster, 'cluster.yaml', snapshot, start.lines));
   expect(message.includes('--target')).toBe(isOffered);
+  expect(message.includes('apply --replicas 5')).toBe(!isOffered);
   expect(message.includes('succession status')).toBe(!isOffered);
 
   const next = commandsAfterStatus(
@@ -68,6 +69,7 @@ test.each([
     'cluster.yaml',
   );
   expect(next.some(({ command }) => command.includes('--target'))).toBe(isOffered);
+  expect(next.filter(({ command }) => /--replicas [35]/.test(command))).toHaveLength(isOffered ? 0 : 2);
 });
 
 test('the finding about the size leads to the steps of the manual', () => {

@@ -102,7 +102,7 @@ export function liveFile(
         task = event.progress;
         break;
       case 'request':
-        request = event.text;
+        request = event.text.replaceAll('\n', ' ');
         break;
       case 'waiting':
       case 'notification-failed':

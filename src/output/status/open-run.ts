@@ -75,7 +75,7 @@ export function openRunWords(open: OpenRun): string {
   const subject = `${open.isRecovery ? 'The recovery' : 'Run'} ${open.run}`;
   switch (open.state) {
     case 'running':
-      return `${subject} is in progress.${open.request === undefined ? '' : ` It has asked: ${open.request.replaceAll('\n', ' ')}`}`;
+      return `${subject} is in progress.${open.request === undefined ? '' : ` It has asked: ${open.request}`}`;
     case 'paused':
       return `${subject} is paused.`;
     case 'interrupted':

@@ -29,6 +29,7 @@ import { findingBlocks, weakMembers, weaknessNotes, unreadMembers } from './chec
 import type { ClusterStatus, MemberStatus } from './status-schema.js';
 import { isServerRunning } from '../../engine/contract/observation.js';
 import { verdictLine, mayServe, judgeStatus, knownWrites } from './verdict.js';
+import { hasPods } from '../../planner/work/stage-work.js';
 
 /** The status of a cluster. During a change, the server list of the leader counts, not that of the file. */
 export function clusterStatus(
@@ -328,7 +329,7 @@ function have(hosts: readonly string[]): string {
   return `${formatList(hosts)} ${hosts.length === 1 ? 'has' : 'have'}`;
 }
 
-function changeNotes({ run, change }: ClusterStatus): readonly string[] {
+function changeNotes({ run, change, platform = 'zookeeper' }: ClusterStatus): readonly string[] {
   if (change === undefined) return [];
   const { joining, left, isFileOutdated } = change;
   return [
@@ -337,7 +338,7 @@ function changeNotes({ run, change }: ClusterStatus): readonly string[] {
       : []),
     ...(left.length === 0 ? [] : [`${have(left)} left the ensemble.`]),
     ...(joining.length === 0 ? [] : [`${have(joining)} not joined yet.`]),
-    ...(isFileOutdated
+    ...(isFileOutdated && !hasPods({ platform })
       ? ['The cluster file still has the former members. A run updates its own file when it finishes.']
       : []),
   ];

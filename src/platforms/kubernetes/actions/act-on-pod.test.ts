@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { containerIn, createdAt, setObject, specWith } from '../../../../test/support/kubernetes-objects.js';
 import { claimedPod, standInSet } from '../../../../test/support/stand-in-set.js';
 import type { Action } from '../../../engine/contract/action.js';
@@ -53,4 +53,23 @@ test.each([
   expect(outcome).toMatchObject({ kind });
   expect(requests).toEqual(expected.map((values) => expect.stringContaining(values) as unknown));
   expect(changes()).toEqual([]);
+});
+
+const restarted = {
+  containerStatuses: containerIn({ running: { startedAt: createdAt } }, { restartCount: 1 }),
+};
+
+test.each([
+  ['ends the journalled server, after a dry run of the eviction', {}, {}, 1],
+  ['leaves the next container', restarted, {}, 0],
+  ['leaves the next pod', starting, { uid: 'next' }, 0],
+  ['waits for a container that has ended already', starting, {}, 0],
+])('--keep-pods %s', async (_, status, metadata, kills) => {
+  const pods = [claimedPod('zk-0', status, metadata), claimedPod('zk-1'), claimedPod('zk-2')];
+  const { hosts, signal, say, changes } = standInSet(setObject(), pods);
+  const scripts = vi.spyOn(hosts.transport, 'run');
+  const context = { id: 'test', outputs: {}, instance: 'uid-zk-0/0', signal, say };
+  expect(await actOnPod({ ...hosts, keepsPods: true }, restart, context)).toMatchObject({ kind: 'unknown' });
+  expect(scripts).toHaveBeenCalledTimes(kills);
+  expect(changes()).toEqual(kills === 0 ? [] : [expect.stringContaining('"dryRun":["All"]')]);
 });

@@ -51,7 +51,7 @@ export async function resizeStep(
       : // The gate is too old now for an eviction.
         unfinished(
           'unknown',
-          'the chart has the server list now, and the pod has not ended',
+          'the chart has the server list now, so the run checks the members again before it evicts the pod',
           'resume the run',
         ))
   );
