@@ -1,9 +1,9 @@
 // One SSH connection for each host. All commands to the host share it.
 
-import { existsSync, mkdtempSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { privateFolder } from './private-folder.js';
 import { quote } from './quote.js';
 import { runRemote } from './run-program.js';
 import {
@@ -91,15 +91,6 @@ export function sshMasters(settings: SshSettings): SshMasters {
 /** The file with the messages of the connection that has this control socket. */
 export function logOf(socket: string): string {
   return `${socket}.log`;
-}
-
-/**
- * A socket's path has at most 103 bytes on macOS, and 107 on Linux. Our folder and file add up to 24 bytes, and `ssh` adds
- * 17 while it binds. It also expands `%`.
- */
-function privateFolder(): string {
-  const usual = tmpdir();
-  return mkdtempSync(join(/^[\w./-]{1,60}$/.test(usual) ? usual : '/tmp', 'succession-'));
 }
 
 async function connect(

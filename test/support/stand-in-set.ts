@@ -24,7 +24,7 @@ export function standInSet(set: unknown, pods: readonly unknown[], claim: 'kept'
 case "$*" in
   get*persistentvolumeclaims) echo '${JSON.stringify({ items: [{ metadata, spec: { volumeName: 'v1' } }] })}' ;;
   get*) echo 'Error from server (NotFound): not found' >&2; exit 1 ;;
-  exec*) exit 1 ;;
+  exec* | config*) exit 1 ;;
   *) echo "$* $(cat)" >>"$0.log"; echo '{}' ;;
 esac`,
   );

@@ -59,13 +59,13 @@ describe.skipIf(lacking !== null)(`a pod is rebuilt${lacking === null ? '' : ` (
     await zk.expectAsInstalled();
   });
 
-  test('a `kubectl port-forward` that hangs does not stop the run', async () => {
+  test('a `kubectl proxy` that hangs does not stop the run', async () => {
     const zk = await install('hanging');
     const pod = await zk.follower();
     const verdict = await zk.writer();
     const running = zk.begin('apply', '--rebuild', pod, '--yes');
     await expect.poll(zk.uids, { ...soon, interval: 100 }).toHaveProperty(`${pod}-succession`);
-    await lab().admin(['pkill', '-STOP', '-f', 'namespace=hanging port-forward']);
+    await lab().admin(['pkill', '-STOP', '-f', 'namespace=hanging proxy']);
 
     expectStatus(await running.end, 0);
 

@@ -264,7 +264,7 @@ describe.skipIf(lacking !== null)(
       // A server in a crash loop can end with a connection open, and that ends kubectl. Here it happens while the disks are read.
       zk.beforeKubectl(`case "$* " in
         *create*/pods\\ *) touch reads-disks ;;
-        *port-forward*pod/zk-0\\ *)
+        *proxy*pods/zk-0*)
           if [ -e reads-disks ] && mkdir was-reset 2>/dev/null; then echo 'error: lost connection to pod' >&2; exit 1; fi ;;
       esac`);
       expectStatus(await zk.run('recover', ...zk.confirm), 0);

@@ -127,10 +127,9 @@ export const edges = {
   runKubectl: (real: typeof runKubectl): typeof real => {
     const tape = new Map<string, ReturnType<typeof real>>();
     return async (...call) => {
-      const [args, , stdin = ''] = call;
+      const [args, , stdin = '', place] = call;
       const [pod = ''] = /zk-\d-succession/.exec(args.join() + stdin) ?? [];
-      const words = args.filter((word) => !/^--(?:kubeconfig|context|namespace)=/.test(word));
-      const question = `kubectl ${words.join(' ')} ${pod || nameOf(stdin)}`;
+      const question = `kubectl ${args.join(' ')} ${pod || nameOf(stdin)}`;
       if (isLost(question)) return { kind: 'failed', cause: 'no-answer', reason };
       const { secondPods, loss } = present();
       const key = `${question} ${secondPods.has(pod)}`;
@@ -138,7 +137,7 @@ export const edges = {
       if (loss === 'recording' && pod !== '') tape.delete(key);
       if (pod !== '' && args.includes('create') && !question.includes('dryRun')) secondPods.add(pod);
       if (args.includes('delete')) secondPods.delete(pod);
-      return remembered(tape, key, () => real(args, patient.signal, stdin));
+      return remembered(tape, key, () => real(args, patient.signal, stdin, place));
     };
   },
 

@@ -10,7 +10,6 @@ import {
   apiPath,
   type ApiReach,
   kubectlLine,
-  placeOptions,
   askApi,
   runKubectl,
   requestRemedy,
@@ -84,10 +83,7 @@ function patchPod(
   metadata: object,
 ): Promise<ApiAnswer<unknown>> {
   const patch = JSON.stringify({ metadata: { uid, ...metadata } });
-  return runKubectl(
-    [...placeOptions(place), 'patch', `pod/${name}`, '--type=strategic', `--patch=${patch}`],
-    signal,
-  );
+  return runKubectl(['patch', `pod/${name}`, '--type=strategic', `--patch=${patch}`], signal, '', place);
 }
 
 export function evictionRemedy(place: SetPlace, pod: Pod, failure: ApiFailure): string {

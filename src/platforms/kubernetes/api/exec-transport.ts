@@ -1,11 +1,11 @@
 // Runs commands in the container of a server, by `kubectl exec`.
 
 import { randomBytes } from 'node:crypto';
-import { runRemote } from '../../../remote/run-program.js';
 import { unwrapOutputs, wrapForOptions } from '../../../remote/ssh-command.js';
 import type { CommandResult, Transport } from '../../../remote/transport.js';
 import type { SetPlace } from '../cluster-file.js';
-import { explainKubectl, placeOptions } from './kubectl.js';
+import { apiAccess } from './api-access.js';
+import { explainKubectl } from './kubectl.js';
 
 /**
  * A host is a pod, or a name that begins with it. The command travels on the standard input, as over SSH, so the audit log of
@@ -18,10 +18,9 @@ export function execTransport(place: SetPlace, container: string): Transport {
       const mark = `succession-${randomBytes(8).toString('hex')}`;
       const wrapped = wrapForOptions('none', mark, command, options);
       const target = [`pod/${pod}`, `--container=${container}`];
-      const end = await runRemote({
+      const end = await apiAccess(place).run({
         ...options,
-        program: 'kubectl',
-        args: [...placeOptions(place), 'exec', '--stdin', ...target, '--', '/bin/sh', '-c', wrapped.command],
+        args: ['exec', '--stdin', ...target, '--', '/bin/sh', '-c', wrapped.command],
         heldBack: { first: '', until: wrapped.until },
         stdin: wrapped.payload,
       });

@@ -1,5 +1,4 @@
-// Calls the installed `kubectl`, so the operator's kubeconfig, login plugins and proxy apply. Each call names the context and
-// the namespace: a change of the current context has no effect.
+// Calls the installed `kubectl`, so the operator's kubeconfig, login plugins and proxy apply.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type * as z from 'zod';
@@ -9,6 +8,7 @@ import { typedCommand } from '../../../model/shell-word.js';
 import { runRemote } from '../../../remote/run-program.js';
 import { lastLines } from '../../../remote/ssh-outcome.js';
 import type { SetPlace } from '../cluster-file.js';
+import { apiAccess, placeOptions } from './api-access.js';
 import { timeAnswer } from '../../../time/pace.js';
 
 /** The StatefulSet of some work, until `signal` stops that. */
@@ -29,24 +29,21 @@ export type ApiAnswer<Value> = { readonly kind: 'answered'; readonly value: Valu
 /** A login plugin can take seconds. */
 const requestLimitMs = 20_000;
 
-export function placeOptions({ kubeconfig, context, namespace }: SetPlace): readonly string[] {
-  const file = kubeconfig === undefined ? [] : [`--kubeconfig=${kubeconfig}`];
-  return [...file, `--context=${context}`, `--namespace=${namespace}`];
-}
-
 /** A command for the operator to type. */
 export function kubectlLine(place: SetPlace, ...words: readonly string[]): string {
   return typedCommand(['kubectl', ...placeOptions(place), ...words]);
 }
 
-/** The standard output of `kubectl`. Never throws. */
+/** The standard output of `kubectl`. A call that reaches the API server needs `place`. Never throws. */
 export async function runKubectl(
   args: readonly string[],
   signal: AbortSignal,
   stdin = '',
+  place?: SetPlace,
 ): Promise<ApiAnswer<string>> {
   const answered = timeAnswer();
-  const end = await runRemote({ program: 'kubectl', args, stdin, timeoutMs: requestLimitMs, signal });
+  const run = { program: 'kubectl', args, stdin, timeoutMs: requestLimitMs, signal };
+  const end = await (place === undefined ? runRemote(run) : apiAccess(place).run(run));
   if (end.kind === 'unknown') return { kind: 'failed', cause: 'no-answer', reason: withKubectl(end.reason) };
   if (end.status !== 0) return explainKubectl(end.stderr);
   answered();
@@ -119,13 +116,8 @@ export async function askApi<Value>(
   schema: z.ZodType<Value>,
   body?: object,
 ): Promise<ApiAnswer<Value>> {
-  const args = [
-    ...placeOptions(place),
-    verb,
-    `--raw=${path}`,
-    ...(body === undefined ? [] : ['--filename=-']),
-  ];
-  const answer = await runKubectl(args, signal, body === undefined ? '' : JSON.stringify(body));
+  const args = [verb, `--raw=${path}`, ...(body === undefined ? [] : ['--filename=-'])];
+  const answer = await runKubectl(args, signal, body === undefined ? '' : JSON.stringify(body), place);
   const seen = watched.getStore();
   if (seen !== undefined && answer.kind === 'failed' && answer.cause === 'no-answer') seen.hasLost = true;
   return answer.kind === 'failed' ? answer : parseApiAnswer(answer.value, schema);

@@ -1,23 +1,23 @@
-// Connects to the ports of pods through the API server, by `kubectl port-forward`.
+// Connects to the ports of pods through the API server. It opens no port on this machine.
 //
-// That program accepts each connection, also to a closed port, and exits after the first one that fails. So each port of each
-// pod has a process of its own, and only what that process prints tells a stopped server from a broken path.
+// The node accepts each connection, also to a closed port. Only the error that follows tells a stopped server from a broken path.
+// That error ends the whole forward, so each port of each pod has one of its own.
 //
-// If several connections fail at once, as while a pod ends, kubectl 1.34 sometimes hangs instead: it accepts connections, and never
-// answers. So a process that has left a request unanswered gets no further connection.
+// A forward can also hang, as when several connections fail while a pod ends: it accepts connections, and never answers. So a
+// forward that has left a request unanswered gets no further connection.
 
-import { spawn } from 'node:child_process';
-import { Socket } from 'node:net';
-import { type Connector, directConnector, type NoLink } from '../../../clients/connector.js';
-import { withoutSecrets } from '../../../remote/run-program.js';
-import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { type Connector, isAccepted, type Link, type NoLink } from '../../../clients/connector.js';
 import { sharedByOperation } from '../../../servers/connections/connections.js';
-import { inTime } from '../../../time/limit.js';
-import type { SetPlace } from '../cluster-file.js';
-import { explainKubectl, placeOptions } from './kubectl.js';
+import { inTime, withLimit } from '../../../time/limit.js';
 import { commandLimitMs, timeAnswer } from '../../../time/pace.js';
-
-const untilInputEnds = shellFile(new URL('./shell/until-input-ends.sh', import.meta.url));
+import type { SetPlace } from '../cluster-file.js';
+import { type ApiAccess, apiAccess } from './api-access.js';
+import { type PodPort, relayByExec } from './exec-relay.js';
+import { requestForward } from './forward-request.js';
+import { ForwardStreams } from './forward-streams.js';
+import { apiPath, explainKubectl } from './kubectl.js';
 
 /** For the start of `kubectl`, which does not count against the limit of a connection. */
 const startLimitMs = 15_000;
@@ -25,36 +25,29 @@ const startLimitMs = 15_000;
 const retryMs = 1000;
 /** While that process starts, the failure counts for this long. A client then tries another member, and does not wait. */
 export const staleMs = 3000;
-/** `kubectl` prints its error before it closes the connection, but the two can arrive in either order. */
+/** The error and the end of a connection can arrive in either order. */
 const errorWaitMs = 200;
 
-const notStarted: NoLink = { kind: 'no-path', reason: 'kubectl port-forward has not started in time' };
+const notStarted: NoLink = { kind: 'no-path', reason: 'kubectl has not reached the pod in time' };
 
 /** The connections of the present operation to the pods of this namespace. A host is a pod, or a name that begins with it. */
-export function podConnector(place: SetPlace): Connector {
+export function podConnector(place: SetPlace, container: string): Connector {
   const { of } = sharedByOperation(Forwards, JSON.stringify(place), () => new Forwards(place));
   const connect: Connector['connect'] = async (host, port, limits) => {
-    const forward = of(host, port);
+    const [pod = ''] = host.split('.');
+    const forward = of({ pod, container, port });
     const { earlier } = forward;
     if (earlier !== null && performance.now() - earlier.atMs < staleMs) return earlier.why;
-    const local = await inTime(
-      forward.port,
+    const opening = forward.open();
+    return inTime(
+      opening,
       { limitMs: () => commandLimitMs(startLimitMs), stop: limits.signal },
       (cause): NoLink => {
         if (cause !== 'stopped') forward.fail(notStarted);
+        void opening.then(isAccepted);
         return notStarted;
       },
     );
-    if (typeof local !== 'number') return local;
-    // Another program can have the port of a process that has ended.
-    if (forward.ended !== null) return forward.ended.why;
-    const link = await directConnector.connect('127.0.0.1', local, limits);
-    if (link.kind !== 'open') return (await forward.failure()) ?? { kind: 'no-path', reason: link.reason };
-    if (link.stream instanceof Socket) {
-      endAfterFourLetters(link.stream);
-      forward.watch(link.stream);
-    }
-    return { ...link, failure: () => forward.failure() };
   };
   return {
     connect,
@@ -69,25 +62,22 @@ export function podConnector(place: SetPlace): Connector {
   };
 }
 
-/** containerd passes on the end of a connection a second late, unless the other side has ended too. */
-function endAfterFourLetters(socket: Socket): void {
-  socket.once('data', () => socket.bytesWritten === 4 && socket.end());
-}
-
 class Forwards {
   readonly #place: SetPlace;
+  readonly #access: ApiAccess;
   readonly #all = new Map<string, Forward>();
 
   constructor(place: SetPlace) {
     this.#place = place;
+    this.#access = apiAccess(place);
   }
 
-  readonly of = (host: string, port: number): Forward => {
-    const [pod = ''] = host.split('.');
-    const known = this.#all.get(`${pod}:${port}`);
+  readonly of = (target: PodPort): Forward => {
+    const key = `${target.pod}:${target.port}`;
+    const known = this.#all.get(key);
     if (known?.isCurrent() === true) return known;
-    const forward = new Forward(this.#place, pod, port, known?.ended ?? null);
-    this.#all.set(`${pod}:${port}`, forward);
+    const forward = new Forward(this.#place, this.#access, target, known?.ended ?? null);
+    this.#all.set(key, forward);
     return forward;
   };
 
@@ -102,100 +92,97 @@ interface ForwardEnd {
   readonly why: NoLink;
 }
 
-/** One `kubectl port-forward`. */
+/** Null: the forward has failed. */
+type OpenStream = () => Promise<Duplex | null> | Duplex | null;
+
+/** The connections to one port of one pod, until the first error. */
 class Forward {
-  /** The port on this machine. */
-  readonly port: Promise<number | NoLink>;
   ended: ForwardEnd | null = null;
-  /** The end of the process before it, until this one listens or ends. */
+  /** The end of the forward before it, until this one has started or ended. */
   earlier: ForwardEnd | null;
-  /** The shell around `kubectl` ends it when its input closes. */
-  readonly end: () => void;
-  readonly #end: Promise<NoLink>;
-  readonly #sockets = new Set<Socket>();
+  readonly #started: Promise<OpenStream>;
+  readonly #life = new AbortController();
+  readonly #streams = new Set<Duplex>();
+  #socket: Socket | null = null;
   #hasMissedAnswer = false;
-  /** We have ended the process after a missed answer. That is no failure, so `ended` stays null and `#end` never resolves. */
-  #isRetired = false;
 
-  constructor(place: SetPlace, pod: string, port: number, earlier: ForwardEnd | null) {
+  constructor(place: SetPlace, access: ApiAccess, target: PodPort, earlier: ForwardEnd | null) {
     this.earlier = earlier;
-    const command = [
-      'kubectl',
-      ...placeOptions(place),
-      'port-forward',
-      '--address=127.0.0.1',
-      `pod/${pod}`,
-      `:${port}`,
-    ];
-    const child = spawn('/bin/sh', ['-c', shellScript(untilInputEnds({})), 'sh', ...command], {
-      detached: true,
-      env: withoutSecrets(process.env),
-    });
-    this.end = () => void child.stdin.destroy();
-    child.stdin.on('error', () => undefined);
-    let [stdout, stderr] = ['', ''];
-    child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-4000)));
-    this.#end = new Promise((resolve) => {
-      const settle = (): void => {
-        if (!this.#isRetired) resolve(this.fail(whyForwardEnded(stderr)));
-      };
-      child.on('error', settle).on('close', settle);
-    });
-    const listening = new Promise<number>((resolve) => {
-      child.stdout.setEncoding('utf8').on('data', (text: string) => {
-        stdout = (stdout + text).slice(-1000);
-        const local = /Forwarding from 127\.0\.0\.1:(\d+) /.exec(stdout)?.[1];
-        if (local !== undefined) resolve(Number(local));
-      });
-    });
-    void listening.then(timeAnswer());
-    this.port = Promise.race([listening, this.#end]).finally(() => (this.earlier = null));
-    // It must not keep this process alive. While somebody waits for it, the timer of that limit does.
-    child.unref();
-    for (const pipe of child.stdio) if (pipe instanceof Socket) pipe.unref();
+    this.#started = this.#start(place, access, target).finally(() => (this.earlier = null));
   }
 
-  /** Ends the process, and returns the first reason that was given. */
-  fail(why: NoLink): NoLink {
+  async open(): Promise<Link | NoLink> {
+    const openStream = await this.#started;
+    const stream = this.#life.signal.aborted ? null : await openStream();
+    if (stream === null) return this.ended?.why ?? notStarted;
+    this.#watch(stream);
+    return { kind: 'open', stream, failure: () => this.#failure() };
+  }
+
+  /** Ends its processes and connections. That is no failure, so `ended` stays as it is. */
+  end(): void {
+    this.#life.abort();
+    this.#socket?.destroy();
+  }
+
+  /** Only the first reason counts. */
+  fail(why: NoLink): void {
+    if (!this.#life.signal.aborted) this.ended = { atMs: performance.now(), why };
     this.end();
-    this.ended ??= { atMs: performance.now(), why };
-    return this.ended.why;
   }
 
-  /** False: the next connection needs a new process, because this one can hang, or has ended `retryMs` ago. */
+  /** False: the next connection needs a new forward, because this one can hang, or has ended `retryMs` ago. */
   isCurrent(): boolean {
     return this.ended === null ? !this.#hasMissedAnswer : performance.now() - this.ended.atMs < retryMs;
   }
 
-  /** A slow server looks like a process that hangs. So the process keeps its other connections, and ends after the last one. */
-  watch(socket: Socket): void {
-    this.#sockets.add(socket);
-    socket.once('close', (hadError) => {
-      this.#sockets.delete(socket);
-      const isGivenUp = !hadError && !socket.readableEnded;
-      this.#hasMissedAnswer ||= isGivenUp && socket.bytesWritten > 0 && socket.bytesRead === 0;
-      // Wait, because the owner of the socket now calls `failure`, and an error of `kubectl` can still be on its way.
-      if (this.#hasMissedAnswer) setTimeout(() => this.#retireIfUnused(), retryMs).unref();
+  async #start(place: SetPlace, access: ApiAccess, target: PodPort): Promise<OpenStream> {
+    const [{ signal }, answered] = [this.#life, timeAnswer()];
+    const fail = (error: string): void => this.fail(whyForwardEnded(error));
+    const answer = await access.start(
+      (start) => requestForward(start, apiPath(place, `pods/${target.pod}`), signal),
+      ({ kind }) => kind === 'unauthorized',
+    );
+    switch (answer.kind) {
+      case 'failed':
+      case 'unauthorized':
+        fail(answer.error);
+        return () => null;
+      case 'impassable':
+        return () => relayByExec(access, target, signal, fail);
+      case 'upgraded': {
+        answered();
+        this.#socket = answer.socket;
+        const streams = new ForwardStreams(answer.socket, target.port, fail);
+        return () => streams.open(() => (this.#hasMissedAnswer = true));
+      }
+    }
+  }
+
+  /** A slow server looks like a forward that hangs. So the forward keeps its other connections, and ends after the last one. */
+  #watch(stream: Duplex): void {
+    this.#streams.add(stream);
+    this.#socket?.ref();
+    stream.once('close', () => {
+      this.#streams.delete(stream);
+      if (this.#streams.size === 0) this.#socket?.unref();
+      // Wait, because the owner of the stream now calls `failure`, and an error can still be on its way.
+      if (this.#hasMissedAnswer) setTimeout(() => this.#streams.size === 0 && this.end(), retryMs).unref();
     });
   }
 
-  #retireIfUnused(): void {
-    if (this.#sockets.size > 0) return;
-    this.#isRetired = true;
-    this.end();
-  }
-
-  /** Null: the process has not failed. */
-  failure(): Promise<NoLink | null> {
-    return inTime(this.#end, { limitMs: errorWaitMs }, () => null);
+  /** Null: the forward has not failed. */
+  async #failure(): Promise<NoLink | null> {
+    await withLimit({ limitMs: errorWaitMs, stop: this.#life.signal }, ({ ended }) => ended);
+    return this.ended?.why ?? null;
   }
 }
 
-/** Explains the standard error of a `kubectl port-forward` that has ended. A refusal by the API server says nothing about the pod. */
-export function whyForwardEnded(stderr: string): NoLink {
-  if (/error forwarding port .*connection refused/i.test(stderr))
+/** Explains an error of the node, of `kubectl`, or of relay.sh. A refusal by the API server says nothing about the pod. */
+export function whyForwardEnded(error: string): NoLink {
+  if (/(?:error forwarding port |^bash: connect: ).*connection refused|container not found/im.test(error))
     return { kind: 'refused', reason: 'no program listens in the pod' };
-  const { cause, reason } = explainKubectl(stderr);
-  const hasNoPod = cause === 'not-found' || stderr.includes('pod is not running');
+  const { cause, reason } = explainKubectl(error);
+  const hasNoPod = cause === 'not-found' || error.includes('pod is not running');
   return { kind: hasNoPod ? 'refused' : 'no-path', reason };
 }

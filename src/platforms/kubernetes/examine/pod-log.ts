@@ -4,7 +4,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { localTransport } from '../../../remote/local.js';
 import { shellScript } from '../../../remote/shell-file.js';
 import { logErrorsLibrary } from '../../../servers/host/shell-report.js';
-import { type ApiReach, placeOptions, runKubectl, type ApiAnswer } from '../api/kubectl.js';
+import { type ApiReach, runKubectl, type ApiAnswer } from '../api/kubectl.js';
 
 /** The gates of a run alone make a server log a thousand lines a minute. */
 const limits = ['--tail=5000', '--limit-bytes=4000000'];
@@ -19,8 +19,10 @@ export async function readLogErrors(
   container: string,
 ): Promise<ApiAnswer<readonly string[]>> {
   const log = await runKubectl(
-    [...placeOptions(place), 'logs', `pod/${pod}`, `--container=${container}`, ...limits],
+    ['logs', `pod/${pod}`, `--container=${container}`, ...limits],
     signal,
+    '',
+    place,
   );
   if (log.kind === 'failed') return log;
   const script = shellScript(logErrorsLibrary, 'log_errors | tail -n 40');

@@ -29,7 +29,7 @@ export interface SetHosts extends SetCluster {
 export function setHosts(described: SetCluster): SetHosts {
   const { kubernetes: place, found } = described;
   const cluster = siteOfSet(described);
-  const connector = podConnector(place);
+  const connector = podConnector(place, found.container);
   return {
     ...described,
     cluster,

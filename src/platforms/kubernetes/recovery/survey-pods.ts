@@ -149,8 +149,8 @@ async function readPod(
 }
 
 /**
- * Asks the client port again if it was out of reach. When a server crashes with a connection open, `kubectl port-forward` ends
- * with "lost connection to pod", as if the path were broken. The connector can repeat that failure for `staleMs`, so wait first.
+ * Asks the client port again if it was out of reach. When a server crashes with a connection open, the node reports
+ * an error, as if the path were broken. The connector can repeat that failure for `staleMs`, so wait first.
  */
 async function withSecondLook({ platform, signal }: Surveyor, state: HostState): Promise<HostState> {
   if (state.kind !== 'answers' || !hasNoPath(conditionOf({ report: state.service }))) return state;

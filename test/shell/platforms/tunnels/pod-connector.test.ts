@@ -1,5 +1,5 @@
-// A stand-in for `kubectl port-forward` answers by itself, and reaches no pod. Its first process hangs on demand: it keeps
-// its connections, and accepts new ones without an answer. The real program does that only at random.
+// A stand-in for `kubectl proxy` answers by itself, and reaches no pod. Its first process hangs on demand: it keeps
+// its connections, and accepts new ones without an answer. A real forward does that only at random.
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { once } from 'node:events';
@@ -14,13 +14,26 @@ import { long } from '../../../support/all-cases.js';
 
 const standIn = `#!${process.execPath}
 const fs = require('node:fs');
+if (!process.argv.includes('proxy')) process.exit(1);
 const isFirst = !fs.existsSync(__dirname + '/pids');
 fs.appendFileSync(__dirname + '/pids', process.pid + '\\n');
-const server = require('node:net').createServer((socket) => {
-  const hangs = isFirst && fs.existsSync(__dirname + '/hang');
-  socket.on('error', () => {}).on('data', (text) => hangs || socket.write(String(text) === 'ruok' ? 'imok' : text));
+const server = require('node:http').createServer((_, response) => response.end('{"status":{"phase":"Running"}}'));
+server.on('upgrade', (_, socket) => {
+  socket.write('HTTP/1.1 101 Switching Protocols\\r\\nConnection: Upgrade\\r\\nUpgrade: SPDY/3.1\\r\\n\\r\\n');
+  const answered = new Set();
+  let rest = Buffer.alloc(0);
+  socket.on('error', () => {}).on('data', (chunk) => {
+    rest = Buffer.concat([rest, chunk]);
+    while (rest.length >= 8 && rest.length >= 8 + rest.readUIntBE(5, 3)) {
+      const frame = rest.subarray(0, 8 + rest.readUIntBE(5, 3));
+      rest = rest.subarray(frame.length);
+      const hangs = isFirst && fs.existsSync(__dirname + '/hang');
+      if (frame.readUInt32BE(0) === 0x80030001 && !hangs) answered.add(frame.readUInt32BE(8));
+      if (answered.has(frame.readUInt32BE(0))) socket.write(frame.toString('latin1').replace('ruok', 'imok'), 'latin1');
+    }
+  });
 });
-server.listen(0, '127.0.0.1', () => console.log('Forwarding from 127.0.0.1:' + server.address().port + ' -> 2181'));
+server.listen(/--unix-socket=(\\S+)/.exec(process.argv.join(' '))[1], () => console.log('Starting to serve'));
 `;
 
 const soon = { timeout: 20_000 };
@@ -50,7 +63,10 @@ function fakeKubectl(program = standIn) {
 }
 
 function client() {
-  const connector = podConnector({ context: 'test', namespace: 'test', statefulSet: 'zk', dnsSeconds: 5 });
+  const connector = podConnector(
+    { context: 'test', namespace: 'test', statefulSet: 'zk', dnsSeconds: 5 },
+    'zookeeper',
+  );
   const access = plainAccess(connector);
   const ask = (timeoutMs: number) => sendFourLetterWord('zk-0', 2181, 'ruok', { timeoutMs, access });
   return { connector, ask };
@@ -93,9 +109,9 @@ test('the end of a forward that has missed an answer is no broken path', async (
 });
 
 test('a forward that has not started in time keeps that reason after its end', long, async () => {
-  const neverPrintsItsPort = standIn.replace('console.log', 'String');
-  const { processes } = fakeKubectl(neverPrintsItsPort);
-  const late = { kind: 'no-path', reason: 'kubectl port-forward has not started in time' };
+  const neverStarts = standIn.replace('console.log', 'String');
+  const { processes } = fakeKubectl(neverStarts);
+  const late = { kind: 'no-path', reason: 'kubectl has not reached the pod in time' };
 
   await withConnections(async () => {
     const { connector } = client();

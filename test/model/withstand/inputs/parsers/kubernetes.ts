@@ -2,6 +2,8 @@
 
 import { stringify } from 'yaml';
 import { explainKubectl, parseApiAnswer } from '../../../../../src/platforms/kubernetes/api/kubectl.js';
+import { apiRouteOf, parseKubeconfig } from '../../../../../src/platforms/kubernetes/api/kubeconfig.js';
+import { parsePluginLogin } from '../../../../../src/platforms/kubernetes/api/login-plugin.js';
 import { podSchema, statefulSetSchema } from '../../../../../src/platforms/kubernetes/api/objects.js';
 import { whyForwardEnded } from '../../../../../src/platforms/kubernetes/api/port-forward.js';
 import { parseSetFile } from '../../../../../src/platforms/kubernetes/cluster-file.js';
@@ -50,6 +52,15 @@ export const kubernetesParsers: readonly Parser[] = [
       'E1230 03:50:41.1 error forwarding port 2181: connection refused\n',
     ],
     parse: (text) => [explainKubectl(text), whyForwardEnded(text)],
+  },
+  {
+    name: 'a kubeconfig, and the answer of its login plugin',
+    files: ['platforms/kubernetes/api/kubeconfig', 'platforms/kubernetes/api/login-plugin'],
+    seeds: [
+      '{"clusters":[{"name":"a","cluster":{"server":"https://api.test/k8s/c-1"}}],"users":[{"name":"a","user":{}}]}',
+      '{"status":{"token":"abc","expirationTimestamp":"2026-12-30T03:38:07Z"}}',
+    ],
+    parse: (text) => [apiRouteOf(parseKubeconfig(text)), parsePluginLogin(text, 0)],
   },
   {
     name: 'cluster file of Kubernetes',
