@@ -23,6 +23,20 @@ export const objectName = z
     'must be a name of Kubernetes: small letters, digits and dashes',
   );
 
+const texts = z.record(z.string(), z.string()).optional();
+const quantity = z
+  .union([z.string(), z.number().transform(String)])
+  .pipe(z.string().regex(/^\d+(?:\.\d+)?(?:[mkMGT]|[KMGT]i)?$/, 'must be a quantity, such as 250m or 512Mi'));
+const quantities = z.record(z.string(), quantity).optional();
+
+/** What the rules of a cluster can demand of the pod that reaches the disk of a stopped member. */
+const secondPodSchema = z.strictObject({
+  labels: texts,
+  annotations: texts,
+  /** Instead of those of the server's container. */
+  resources: z.strictObject({ requests: quantities, limits: quantities }).optional(),
+});
+
 const placeSchema = z
   .strictObject({
     /** Instead of `KUBECONFIG` and `~/.kube/config`. */
@@ -34,6 +48,7 @@ const placeSchema = z
     container: objectName.optional(),
     /** For how long the DNS of the cluster keeps an answer. The default is that of kubeadm's CoreDNS. */
     dnsSeconds: z.int().min(0).max(120).default(30),
+    secondPod: secondPodSchema.optional(),
   })
   .readonly();
 

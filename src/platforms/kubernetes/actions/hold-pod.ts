@@ -9,6 +9,7 @@ import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { runHostScript } from '../../../servers/host/run-script.js';
 import { serverLibrary } from '../../../servers/host/shell-report.js';
 import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
+import { fullQuotaIn } from '../admission/quota.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import { isReady, podState } from '../observe/pod-state.js';
@@ -23,7 +24,14 @@ import {
   unfinished,
 } from './pod-work.js';
 import { evict } from './replace-pod.js';
-import { createSecondPod, isSecondPodOf, readSecondPod, secondPodName } from './second-pod.js';
+import {
+  createSecondPod,
+  isSecondPodOf,
+  readSecondPod,
+  secondPodName,
+  secondPodRemedy,
+  type SecondPodUse,
+} from './second-pod.js';
 import { podDiskSite, throughSecondPods } from './pod-disk-site.js';
 import { guardDisk } from '../../../servers/keep/guard-disk.js';
 
@@ -144,21 +152,36 @@ async function removeFiles(
   );
 }
 
+/** A quota learns a moment later that the held pod has ended. */
+const quotaLagMs = 30_000;
+
+function admitSecondPod(work: PodWork, pod: Pod, use: SecondPodUse): Promise<Unfinished | null> {
+  const { hosts, api } = work;
+  const attempt = async (): Promise<string | Unfinished | null> => {
+    // A quota or a policy can demand resources.
+    const small = use === 'read' ? await createSecondPod(hosts, pod, api, 'read-small') : null;
+    const isOpen = small === null || (small.kind === 'failed' && small.cause !== 'no-answer');
+    const created = isOpen ? await createSecondPod(hosts, pod, api, use) : small;
+    if (created.kind === 'answered') return null;
+    const canPass = use === 'write' && fullQuotaIn(created.reason) !== null;
+    return canPass ? created.reason : afterFailure(created, secondPodRemedy(created));
+  };
+  return awaitPod(work, 'raise that quota', attempt, quotaLagMs);
+}
+
 /** Returns when a new second pod runs. An earlier one ends first, with each script that a killed process has left in it. */
 export async function renewSecondPod(
   work: PodWork,
   pod: Pod,
   use: 'write' | 'read' | 'keep',
 ): Promise<Unfinished | null> {
-  const { hosts, api, address } = work;
+  const { api, address } = work;
   // Kubernetes starts no pod on a deleted claim.
-  const obstacle = (await claimObstacle(work, pod)) ?? (await removeSecondPod(work));
+  const obstacle =
+    (await claimObstacle(work, pod)) ??
+    (await removeSecondPod(work)) ??
+    (await admitSecondPod(work, pod, use));
   if (obstacle !== null) return obstacle;
-  // A quota can demand requests.
-  const small = use === 'read' ? await createSecondPod(hosts, pod, api, 'read-small') : null;
-  const isOpen = small === null || (small.kind === 'failed' && small.cause === 'forbidden');
-  const created = isOpen ? await createSecondPod(hosts, pod, api, use) : small;
-  if (created.kind === 'failed') return afterFailure(created);
   const name = secondPodName(address);
   const remedy = `find the cause: ${kubectlLine(api.place, 'describe', 'pod', name)}`;
   return awaitPod(work, remedy, async () => {

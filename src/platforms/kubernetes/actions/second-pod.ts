@@ -1,25 +1,26 @@
-// A second pod on the claims of a member. It has the image and the user of the server, and only sleeps. It has no label, so
-// no Service, budget or StatefulSet counts it.
+// A second pod on the claims of a member. It has the image and the user of the server, and only sleeps. It lacks the member's
+// labels, so no Service, budget or StatefulSet counts it.
 
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
 import {
   type ApiAnswer,
+  type ApiFailure,
   apiPath,
   type ApiReach,
   askApi,
-  dryRunWords,
-  requestRemedy,
+  noAnswerRemedy,
 } from '../api/kubectl.js';
-import { type Pod, podSchema } from '../api/objects.js';
+import { type Pod, type PodContainer, podSchema, type StatefulSet } from '../api/objects.js';
 import type { SetCluster } from '../cluster-file.js';
 import { mountOf } from '../examine/set-obstacles.js';
 
 /**
  * `write`: the member's pod is held. `read`: it need not be, because the claims are mounted read-only. `read-small`: the same
  * without requests, so that the pod also fits on a full node. `keep`: it need not be held either, because only a copy is written.
+ * `count`: it has no claims, and only tries a quota.
  */
-export type SecondPodUse = 'write' | 'read' | 'read-small' | 'keep';
+export type SecondPodUse = 'write' | 'read' | 'read-small' | 'keep' | 'count';
 
 /** If this process dies, the pod ends by itself after this time. The copy of a recovery can take hours. */
 const lifeSeconds = { write: 24 * 3600, read: 3600 };
@@ -28,12 +29,8 @@ export function secondPodName(address: Address): string {
   return `${address}-succession`;
 }
 
-/** Why no second pod can start for this member. Null: the API server would accept one. Changes nothing. */
-export async function trySecondPod(
-  cluster: SetCluster,
-  pod: Pod,
-  api: ApiReach,
-): Promise<HostProblem | null> {
+/** Why this member must not get a second pod. Pure. */
+export function secondPodFault(cluster: SetCluster, set: StatefulSet, pod: Pod): HostProblem | null {
   const { name } = pod.metadata;
   if (dataMounts(cluster, pod).some(({ subPathExpr }) => subPathExpr !== undefined))
     return hostFault(
@@ -41,20 +38,20 @@ export async function trySecondPod(
       'its data are mounted with subPathExpr, so a second pod could get another folder',
       'mount them with subPath',
     );
-  const answer = await askApi(
-    api,
-    'create',
-    apiPath(api.place, 'pods?dryRun=All'),
-    podSchema,
-    secondPodFor(cluster, pod, 'write'),
-  );
-  // An interrupted rebuild has left one, which the next one deletes.
-  if (answer.kind === 'answered' || answer.cause === 'conflict') return null;
+  const selector = Object.entries(set.spec.selector.matchLabels);
+  const labels = cluster.kubernetes.secondPod?.labels ?? {};
+  if (selector.length === 0 || selector.some(([key, value]) => labels[key] !== value)) return null;
   return hostFault(
-    name,
-    dryRunWords('a second pod on its claim', answer, 'would be refused'),
-    requestRemedy(answer, 'ask for the right or the quota to create that pod'),
+    'the cluster file',
+    'kubernetes.secondPod.labels match the selector of the StatefulSet, so Services would send clients to a second pod',
+    `give one of these labels another value: ${selector.map(([key]) => key).join(', ')}`,
   );
+}
+
+export function secondPodRemedy({ cause }: ApiFailure): string {
+  return cause === 'no-answer'
+    ? noAnswerRemedy
+    : 'ask for the right or the quota to create that pod. If a rule demands labels, annotations or resources, set them under kubernetes.secondPod in the cluster file';
 }
 
 export function createSecondPod(
@@ -90,9 +87,26 @@ export function dataMounts(
   ];
 }
 
+export function secondPodResources(
+  { kubernetes, found }: SetCluster,
+  { spec }: Pod,
+  use: SecondPodUse,
+): PodContainer['resources'] {
+  const own = spec.containers.find(({ name }) => name === found.container);
+  return kubernetes.secondPod?.resources ?? (use === 'read-small' ? undefined : own?.resources);
+}
+
+const meshOptOuts = new Set(['sidecar.istio.io/inject=false', 'linkerd.io/inject=disabled']);
+
+/** The labels or annotations that keep a member out of a service mesh. */
+function optOutsIn(all: Readonly<Record<string, string>>): Record<string, string> {
+  return Object.fromEntries(Object.entries(all).filter((pair) => meshOptOuts.has(pair.join('='))));
+}
+
 /** The held pod owns it, so Kubernetes deletes it if somebody removes the finalizer by hand. */
-function secondPodFor(cluster: SetCluster, pod: Pod, use: SecondPodUse): object {
-  const { name, uid } = pod.metadata;
+export function secondPodFor(cluster: SetCluster, pod: Pod, use: SecondPodUse): object {
+  const { name, uid, labels, annotations } = pod.metadata;
+  const { secondPod } = cluster.kubernetes;
   const {
     containers,
     volumes,
@@ -101,17 +115,28 @@ function secondPodFor(cluster: SetCluster, pod: Pod, use: SecondPodUse): object 
     nodeSelector,
     securityContext,
     tolerations,
+    affinity,
+    priorityClassName,
+    runtimeClassName,
   } = pod.spec;
   const own = containers.find((container) => container.name === cluster.found.container);
   const readOnly = use === 'read' || use === 'read-small';
-  const volumeMounts = dataMounts(cluster, pod).map((mount) => ({ ...mount, readOnly }));
+  // Most volumes can be attached to only one node, and a pod that is not deleted keeps them there.
+  const isPinned = (readOnly || use === 'keep') && pod.metadata.deletionTimestamp === undefined;
+  const volumeMounts =
+    use === 'count' ? [] : dataMounts(cluster, pod).map((mount) => ({ ...mount, readOnly }));
   const claims = volumes
     .filter((volume) => volumeMounts.some((mount) => mount.name === volume.name))
     .map((volume) => ({ ...volume, persistentVolumeClaim: { ...volume.persistentVolumeClaim, readOnly } }));
   return {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name: secondPodName(name), ownerReferences: [{ apiVersion: 'v1', kind: 'Pod', name, uid }] },
+    metadata: {
+      name: secondPodName(name),
+      labels: { ...optOutsIn(labels), ...secondPod?.labels },
+      annotations: { ...optOutsIn(annotations), ...secondPod?.annotations },
+      ownerReferences: [{ apiVersion: 'v1', kind: 'Pod', name, uid }],
+    },
     spec: {
       restartPolicy: 'Never',
       terminationGracePeriodSeconds: 1,
@@ -121,16 +146,17 @@ function secondPodFor(cluster: SetCluster, pod: Pod, use: SecondPodUse): object 
       nodeSelector,
       securityContext,
       tolerations,
-      // Most volumes can be attached to only one node, and a pod that is not deleted keeps them there.
-      nodeName:
-        use !== 'write' && pod.metadata.deletionTimestamp === undefined ? pod.spec.nodeName : undefined,
+      runtimeClassName,
+      // A pod that only counts must not displace another one.
+      priorityClassName: use === 'count' ? undefined : priorityClassName,
+      ...(isPinned ? { nodeName: pod.spec.nodeName } : { affinity }),
       volumes: claims,
       containers: [
         {
           name: own?.name,
           image: own?.image,
           imagePullPolicy: own?.imagePullPolicy,
-          resources: use === 'read-small' ? undefined : own?.resources,
+          resources: secondPodResources(cluster, pod, use),
           securityContext: own?.securityContext,
           command: ['sleep', String(lifeSeconds[readOnly ? 'read' : 'write'])],
           volumeMounts,

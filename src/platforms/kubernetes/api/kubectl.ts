@@ -82,13 +82,23 @@ const causes: Readonly<Record<string, ApiFailure['cause']>> = {
 /** Explains the standard error of a `kubectl` that has failed. */
 export function explainKubectl(stderr: string): ApiFailure {
   // Lines of its own log, such as `E1230 03:38:14.1 …`, repeat the error.
-  const said = lastLines(stderr.replaceAll(/^[EWI]\d{4} .*$/gm, '')) || lastLines(stderr);
+  const own = stderr.replaceAll(/^[EWI]\d{4} .*$/gm, '');
+  // A denial can have many lines, and its first one says who has denied.
+  const deniedAt = own.search(
+    /^(?!Warning:).*(?: denied (?:the )?request|exceeded quota: )|^The (?:Pod|pods) "[^"]*" is invalid(?!: metadata\.uid)/m,
+  );
+  const said =
+    deniedAt < 0
+      ? lastLines(own) || lastLines(stderr)
+      : own
+          .slice(deniedAt, deniedAt + 1000)
+          .trim()
+          .replaceAll(/\s+/g, ' ');
   const name = /Error from server \((\w+)\)/.exec(said)?.[1] ?? '';
   const isForbidden = / is forbidden: |must be logged in/.test(said);
   const cause = isForbidden
     ? 'forbidden'
-    : ((Object.hasOwn(causes, name) ? causes[name] : null) ??
-      (said.includes(' denied the request') ? 'refused' : 'no-answer'));
+    : ((Object.hasOwn(causes, name) ? causes[name] : null) ?? (deniedAt < 0 ? 'no-answer' : 'refused'));
   const text = said.replace(/^(?:Error from server(?: \(\w+\))?|error): /, '');
   return { kind: 'failed', cause, reason: `kubectl: ${text || 'it has failed without a message'}` };
 }

@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { objectName } from '../cluster-file.js';
 
 const texts = z.record(z.string(), z.string()).default({});
+const quantities = z.record(z.string(), z.string()).optional();
 const listOf = <Item extends z.ZodType>(item: Item): z.ZodDefault<z.ZodArray<Item>> =>
   z.array(item).default([]);
 
@@ -38,7 +39,8 @@ const container = z.object({
       subPathExpr: z.string().optional(),
     }),
   ),
-  resources: z.unknown().optional(),
+  resources: z.object({ requests: quantities, limits: quantities }).optional(),
+  restartPolicy: z.string().optional(),
   securityContext: z.unknown().optional(),
 });
 
@@ -51,6 +53,9 @@ const podSpec = z.object({
   nodeName: z.string().optional(),
   serviceAccountName: z.string().optional(),
   imagePullSecrets: z.unknown().optional(),
+  affinity: z.object({ nodeAffinity: z.unknown().optional() }).optional(),
+  priorityClassName: z.string().optional(),
+  runtimeClassName: z.string().optional(),
   nodeSelector: z.unknown().optional(),
   securityContext: z.unknown().optional(),
   tolerations: z.unknown().optional(),
@@ -99,7 +104,13 @@ export const statefulSetSchema = z.object({
     }),
     selector: z.object({ matchLabels: texts }),
     template: z.object({ spec: podSpec }),
-    volumeClaimTemplates: listOf(z.object({ metadata: z.object({ name: z.string() }) })),
+    volumeClaimTemplates: listOf(
+      z.object({
+        metadata: z.object({ name: z.string() }),
+        spec: z.object({ resources: z.object({ requests: texts }).optional() }).optional(),
+      }),
+    ),
+    persistentVolumeClaimRetentionPolicy: z.object({ whenScaled: z.string().optional() }).optional(),
   }),
   status: z.object({ observedGeneration: z.int().default(0), updateRevision: z.string().default('') }),
 });

@@ -14,6 +14,8 @@ test.each([
     'error: error upgrading connection: error dialing backend: dial tcp 10.0.0.4:10250: connect: connection refused',
   ],
   ['no-path', 'error: lost connection to pod'],
+  ['refused', 'bash: connect: Connection refused\ncommand terminated with exit code 1'],
+  ['no-path', 'proxyconnect tcp: dial tcp 10.0.0.4:3128: connect: connection refused'],
   ['no-path', ''],
 ])('only the pod itself shows a stopped server: %s after %j', (kind, stderr) => {
   expect(whyForwardEnded(stderr).kind).toBe(kind);

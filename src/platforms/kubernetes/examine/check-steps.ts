@@ -8,7 +8,8 @@ import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { keepsPods } from '../../../planner/work/stage-work.js';
 import { evictPod, evictionRemedy, orderedReadyFault } from '../actions/end-pod.js';
-import { secondPodName, trySecondPod } from '../actions/second-pod.js';
+import { secondPodFault, secondPodName } from '../actions/second-pod.js';
+import { proveReturn } from '../admission/prove-return.js';
 import {
   type ApiReach,
   askApi,
@@ -65,8 +66,20 @@ export async function checkPodSteps(
       ),
     ),
     ...rebuilt.map((address) => checkRebuild(cluster, view, address, api)),
+    keepsPods({ stages })
+      ? []
+      : proveReturn(
+          cluster,
+          view,
+          { replaced: pods, held: rebuilt.map((address) => [address]), added, leaving },
+          api,
+        ),
   ]);
-  return [...problems.flat(), ...(keepsPods({ stages }) ? [] : imageHints(cluster, view, pods))];
+  return [
+    ...problems.flat(),
+    ...(keepsPods({ stages }) ? [] : imageHints(cluster, view, pods)),
+    ...retentionHints(view, leaving),
+  ];
 }
 
 async function checkResize(
@@ -149,10 +162,7 @@ export async function checkRebuild(
     { verb: 'delete', name: second },
     { verb: 'create', name: second, subresource: 'exec' },
   ];
-  const [fault, ...allowed] = await Promise.all([
-    trySecondPod(cluster, pod, api),
-    ...rights.map((right) => isAllowed(api, right)),
-  ]);
+  const allowed = await Promise.all(rights.map((right) => isAllowed(api, right)));
   const unanswered = allowed.find((answer) => typeof answer !== 'boolean');
   if (unanswered !== undefined)
     return [
@@ -173,6 +183,7 @@ export async function checkRebuild(
         'ask for the rights of a rebuild in docs/how-to/kubernetes.md',
       ),
     ];
+  const fault = secondPodFault(cluster, view.set, pod);
   return fault === null ? [] : [fault];
 }
 
@@ -200,6 +211,18 @@ async function isAllowed(api: ApiReach, right: Right): Promise<boolean | ApiFail
     review,
   );
   return answer.kind === 'answered' ? answer.value.status.allowed : answer;
+}
+
+function retentionHints({ set }: SetView, leaving: readonly Address[]): readonly HostProblem[] {
+  if (leaving.length === 0 || set.spec.persistentVolumeClaimRetentionPolicy?.whenScaled !== 'Delete')
+    return [];
+  return [
+    hostHint(
+      formatList(leaving),
+      'will leave no data behind: Kubernetes deletes the claims, because persistentVolumeClaimRetentionPolicy.whenScaled is Delete',
+      'to keep them, first set it to Retain in the chart',
+    ),
+  ];
 }
 
 function imageHints({ found }: SetCluster, view: SetView, pods: readonly Address[]): readonly HostProblem[] {

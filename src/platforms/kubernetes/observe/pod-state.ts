@@ -43,7 +43,7 @@ export function podState(view: SetView, address: Address, container: string): Po
   if (pod === undefined)
     return { kind: 'absent', reason: `the pod does not exist${whyAbsent(view, address)}` };
   const { metadata, spec, status } = pod;
-  const isOver = status.phase === 'Failed' || status.phase === 'Succeeded';
+  const isOver = hasEnded(pod);
   const node = `its node ${spec.nodeName ?? ''}`;
   if (isUnreported(pod, isOver))
     return { kind: 'unreported', reason: `${node} is not Ready, so its server can still run` };
@@ -142,6 +142,10 @@ export function awaitedBefore({ set, pods }: SetView, address: Address): readonl
   );
 }
 
+export function hasEnded({ status }: Pod): boolean {
+  return status.phase === 'Failed' || status.phase === 'Succeeded';
+}
+
 export function isReady(pod: Pod | undefined): boolean {
   return pod !== undefined && pod.metadata.deletionTimestamp === undefined && hasCondition(pod, 'Ready');
 }
@@ -167,13 +171,24 @@ export function holdingRun({ metadata }: Pod): string {
   return oneLine(metadata.annotations[holdKey] ?? 'of an unknown name').slice(0, 100);
 }
 
-/** Whether a new pod would get another template. Below a partition, it gets the former one again. */
-export function hasOldTemplate({ set, pods }: SetView, address: Address): boolean {
-  const { type, rollingUpdate } = set.spec.updateStrategy;
+/** Whether a new pod would get another template. */
+export function hasOldTemplate(view: SetView, address: Address): boolean {
+  return hasOldRevision(view, address) && !keepsOldTemplate(view, address);
+}
+
+/** Below a partition, a new pod gets the former template again. */
+export function keepsOldTemplate(view: SetView, address: Address): boolean {
+  const {
+    updateStrategy: { type, rollingUpdate },
+    ordinals,
+  } = view.set.spec;
+  const isPinned = type !== 'OnDelete' && ordinalOf(address) - ordinals.start < rollingUpdate.partition;
+  return isPinned && hasOldRevision(view, address);
+}
+
+function hasOldRevision({ set, pods }: SetView, address: Address): boolean {
   const revision = pods.get(address)?.metadata.labels['controller-revision-hash'];
-  const isPinned =
-    type !== 'OnDelete' && ordinalOf(address) - set.spec.ordinals.start < rollingUpdate.partition;
-  return revision !== undefined && revision !== set.status.updateRevision && !isPinned;
+  return revision !== undefined && revision !== set.status.updateRevision;
 }
 
 /** The pods that the StatefulSet wants, and whose successors would get another template. */

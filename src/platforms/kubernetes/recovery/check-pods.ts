@@ -16,6 +16,7 @@ import {
 } from '../../../servers/recovery/check-target.js';
 import type { AnsweringHost } from '../../../servers/recovery/host-state.js';
 import { deletePod } from '../actions/end-pod.js';
+import { proveReturn } from '../admission/prove-return.js';
 import { kubectlLine, dryRunWords, requestRemedy } from '../api/kubectl.js';
 import type { SetView } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
@@ -119,7 +120,7 @@ export function orderProblems(
   ];
 }
 
-/** The rights of a rebuild, and dry runs of the second pod and of the deletion. Changes nothing. */
+/** The rights of a rebuild, and a dry run of the deletion. Changes nothing. */
 export async function requestFaults(
   { hosts, signal }: SetWork,
   view: SetView,
@@ -136,6 +137,17 @@ export async function requestFaults(
     }),
   );
   return faults.flat();
+}
+
+/** All pods are held at one time, and then created again. Changes nothing. */
+export function proveReturnOfAll({ hosts, signal }: SetWork, view: SetView): Promise<readonly HostProblem[]> {
+  const all = [...view.pods.keys()];
+  return proveReturn(
+    hosts,
+    view,
+    { replaced: all, held: [all], added: [], leaving: [] },
+    { place: hosts.kubernetes, signal },
+  );
 }
 
 /** Such a server could lead a quorum of which the operator is not told. */

@@ -1,6 +1,7 @@
 // A recovery on pods. A finalizer on each pod is the claim. Deleting the pods stops the servers, second pods reach their disks,
 // and the StatefulSet starts them when the finalizers are gone.
 
+import { readinessOf } from '../../../engine/contract/host-problem.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { Outcome, Platform } from '../../../engine/contract/platform.js';
 import { type Address, idOf } from '../../../model/ensemble.js';
@@ -19,7 +20,9 @@ import { claimFaults } from '../examine/deleted-claims.js';
 import { setObstacles } from '../examine/set-obstacles.js';
 import { hasHold, holdingRun, podState } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
-import { heldDisks, isHeldBy, workOnPod } from './pod-disks.js';
+import { proveReturnOfAll } from './check-pods.js';
+import { secondPodsObstacle } from './count-second-pods.js';
+import { heldDisks, isHeldBy, type SetWork, workOnPod } from './pod-disks.js';
 import { execPrefix } from '../actions/pod-disk-site.js';
 
 const replacePodDataFile = shellFile(new URL('./shell/replace-pod-data.sh', import.meta.url), [
@@ -88,7 +91,7 @@ async function claimPod(work: SiteWork, podWork: PodWork, pod: Pod | undefined):
   return isStopped ? otherHolder(work, pod) : takeHold(work, podWork, pod);
 }
 
-/** A chart can have been upgraded, or a node can have failed, while the operator read the plan. */
+/** A chart or a quota can have changed, or a node can have failed, while the operator read the plan. */
 async function changedSet(hosts: SetHosts, work: SiteWork): Promise<Outcome | null> {
   const answer = await hosts.view(work.hosts.signal, 0);
   if (answer.kind === 'failed') return afterFailure(answer);
@@ -99,8 +102,19 @@ async function changedSet(hosts: SetHosts, work: SiteWork): Promise<Outcome | nu
   ];
   if (obstacle !== undefined) return failed(obstacle.seen, obstacle.remedy);
   return (
-    work.targets.map((address) => whyNotStoppable(hosts, view, address)).find((end) => end !== null) ?? null
+    work.targets.map((address) => whyNotStoppable(hosts, view, address)).find((end) => end !== null) ??
+    returnObstacle({ hosts, signal: work.hosts.signal }, view)
   );
+}
+
+/** Once a pod has stopped, only the rest of the recovery starts it again. */
+async function returnObstacle(set: SetWork, view: SetView): Promise<Unfinished | null> {
+  const pods = [...view.pods.values()];
+  if (pods.some(({ metadata }) => metadata.deletionTimestamp !== undefined)) return null;
+  const [fault] = readinessOf(await proveReturnOfAll(set, view)).faults;
+  return fault === undefined
+    ? secondPodsObstacle(set, pods)
+    : failed(`${fault.host}: ${fault.seen}`, fault.remedy);
 }
 
 function whyNotStoppable({ found }: SetHosts, view: SetView, address: Address): Unfinished | null {
@@ -134,7 +148,10 @@ async function holdAll(hosts: SetHosts, platform: Platform, work: SiteWork): Pro
   }
   // The next command must not get a view from before the last pod had ended.
   await hosts.view(disks.signal, 0);
-  return markDisks(work);
+  const marked = await markDisks(work);
+  return marked.kind === 'unknown'
+    ? { ...marked, remedy: 'correct what keeps its second pod from running' }
+    : marked;
 }
 
 function replaceOnClaims(

@@ -1,7 +1,7 @@
 // Everything that `recover` finds out about a StatefulSet before it asks the operator. It stops no pod, and changes no disk.
 
 import type { Failure } from '../../../engine/contract/failure.js';
-import { hostFault, type HostProblem, notReady } from '../../../engine/contract/host-problem.js';
+import { hostFault, type HostProblem, notReady, readinessOf } from '../../../engine/contract/host-problem.js';
 import type { Platform } from '../../../engine/contract/platform.js';
 import { noObservers } from '../../../model/ensemble.js';
 import { conditionOf, hasNoPath } from '../../../model/member-condition.js';
@@ -28,7 +28,7 @@ import { staleMs } from '../api/port-forward.js';
 import { ordinalOf, type SetView } from '../api/read-set.js';
 import { claimFaults } from '../examine/deleted-claims.js';
 import { hasHold, holdingRun, holdKey, podState } from '../observe/pod-state.js';
-import { newPodProblems, orderProblems, setFaults, requestFaults } from './check-pods.js';
+import { newPodProblems, orderProblems, proveReturnOfAll, setFaults, requestFaults } from './check-pods.js';
 import { type DiskReaders, type SetWork, withDiskReaders } from './pod-disks.js';
 import { requestRemedy } from '../api/kubectl.js';
 
@@ -60,10 +60,12 @@ export async function surveyPods(
   ];
   const faults = ofSet.length > 0 ? ofSet : [...oddHolds(view), ...(await requestFaults(set, view))];
   if (faults.length > 0) return unready(faults);
+  const { faults: refusals, hints } = readinessOf(await proveReturnOfAll(set, view));
+  if (refusals.length > 0) return unready(refusals);
   const holders = [...view.pods.values()].filter(hasHold).map(holdingRun);
   return (
     foreignRecovery(request, [...new Set(holders)], history, `the annotation ${holdKey} of a pod`) ??
-    withDiskReaders(set, (readers) => surveyDisks(set, readers, { view, holders }, request, history))
+    withDiskReaders(set, (readers) => surveyDisks(set, readers, { view, holders, hints }, request, history))
   );
 }
 
@@ -87,7 +89,11 @@ function oddHolds({ pods }: SetView): readonly HostProblem[] {
 async function surveyDisks(
   set: Surveyor,
   readers: DiskReaders,
-  { view, holders }: { readonly view: SetView; readonly holders: readonly string[] },
+  {
+    view,
+    holders,
+    hints,
+  }: { readonly view: SetView; readonly holders: readonly string[]; readonly hints: readonly HostProblem[] },
   request: RecoveryRequest,
   history: LocalHistory,
 ): Promise<RecoverySurvey<null>> {
@@ -115,6 +121,7 @@ async function surveyDisks(
 
   const ignoresLogs = request.overrides.includes('--ignore-logs');
   const problems = [
+    ...hints,
     ...orderProblems(
       hosts,
       view,

@@ -1,6 +1,7 @@
 // Answers of kubectl, and the cluster file of a StatefulSet.
 
 import { stringify } from 'yaml';
+import { fullQuotaIn } from '../../../../../src/platforms/kubernetes/admission/quota.js';
 import { explainKubectl, parseApiAnswer } from '../../../../../src/platforms/kubernetes/api/kubectl.js';
 import { apiRouteOf, parseKubeconfig } from '../../../../../src/platforms/kubernetes/api/kubeconfig.js';
 import { parsePluginLogin } from '../../../../../src/platforms/kubernetes/api/login-plugin.js';
@@ -49,9 +50,10 @@ export const kubernetesParsers: readonly Parser[] = [
     files: [],
     seeds: [
       'Error from server (NotFound): pods "zk-1" not found\n',
+      'exceeded quota: q, requested: cpu=500m, used: cpu=2, limited: cpu=2',
       'E1230 03:50:41.1 error forwarding port 2181: connection refused\n',
     ],
-    parse: (text) => [explainKubectl(text), whyForwardEnded(text)],
+    parse: (text) => [explainKubectl(text), whyForwardEnded(text), fullQuotaIn(text)?.name],
   },
   {
     name: 'a kubeconfig, and the answer of its login plugin',
