@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { localTransport } from '../../../../src/remote/local.js';
 import { profileFault, profileNames } from '../../../../tools/dcos-lab/profiles/host-profiles.js';
@@ -58,8 +59,13 @@ describe('the scripts for hosts', () => {
     expect(faults.filter(([, fault]) => fault !== null)).toEqual([]);
   });
 
-  test('work in every POSIX shell', () => {
-    expect(scripts.flatMap(({ file, bashisms }) => bashisms.map((text) => [file, text]))).toEqual([]);
+  test('work in every POSIX shell, except one that declares bash and runs only in a pod', () => {
+    const ofBash = scripts.filter(({ file }) =>
+      readFileSync(file, 'utf8').startsWith('# shellcheck shell=bash'),
+    );
+    expect(ofBash.map(({ file }) => file)).toEqual(['src/platforms/kubernetes/api/shell/relay.sh']);
+    const others = scripts.filter((script) => !ofBash.includes(script));
+    expect(others.flatMap(({ file, bashisms }) => bashisms.map((text) => [file, text]))).toEqual([]);
   });
 });
 
