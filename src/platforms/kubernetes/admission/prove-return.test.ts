@@ -45,7 +45,7 @@ esac`,
 }
 
 const all = ['zk-0', 'zk-1', 'zk-2'];
-const none = { replaced: [], held: [], added: [], leaving: [] };
+const none = { replaced: [], held: [], added: [] };
 const jobs = {
   restart: { ...none, replaced: ['zk-1'] },
   rebuild: { ...none, replaced: ['zk-1'], held: [['zk-1']] },

@@ -26,7 +26,7 @@ import {
   requestRemedy,
 } from '../api/kubectl.js';
 import { type Pod, podSchema } from '../api/objects.js';
-import { ordinalOf, type SetView } from '../api/read-set.js';
+import type { SetView } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, keepsOldTemplate } from '../observe/pod-state.js';
 import { holdVersionProblems } from './hold-version.js';
@@ -53,7 +53,6 @@ export interface PodChanges {
   /** Each group of them is held at one time, with a second pod on each disk. */
   readonly held: readonly (readonly Address[])[];
   readonly added: readonly Address[];
-  readonly leaving: readonly Address[];
 }
 
 /** The dry run of one pod. `full`: only this quota refuses it now. `untried`: `why` no dry run can tell. */
@@ -109,20 +108,16 @@ async function tryPod(api: ApiReach, pod: object, turn: PodTurn): Promise<Trial>
 /** A pod that is gone or deleted already has nothing to lose, so nothing here keeps it from its start. */
 async function tryNextPods(
   view: SetView,
-  { replaced, added, leaving }: PodChanges,
+  { replaced, added }: PodChanges,
   api: ApiReach,
 ): Promise<readonly Trial[]> {
   const present = replaced.filter(
     (address) => view.pods.has(address) && view.pods.get(address)?.metadata.deletionTimestamp === undefined,
   );
-  // The highest pod leaves before any other restarts.
-  const [highest = ''] = leaving.toSorted((a, b) => ordinalOf(b) - ordinalOf(a));
   const podFor = await readNextPods(api, view.set);
   return Promise.all(
-    [...new Set([...present, ...added])].map(async (address, index): Promise<Trial> => {
-      const ending = index === 0 ? [...new Set([address, highest])] : [address];
-      const frees = totalOf(ending.map((name) => usageOfPod(view.pods.get(name))));
-      const turn = { address, frees, takes: demandOfNext(view, address) };
+    [...new Set([...present, ...added])].map(async (address): Promise<Trial> => {
+      const turn = { address, frees: usageOfPod(view.pods.get(address)), takes: demandOfNext(view, address) };
       if (podFor.kind === 'failed') return { ...turn, kind: 'refused', failure: podFor };
       if (keepsOldTemplate(view, address))
         return { ...turn, kind: 'untried', why: 'a partition keeps an earlier template' };
@@ -214,7 +209,7 @@ function quotaProblems(
       ? unproved(`the quota ${quota.name} counts only some pods`, `if it counts these, ${remedy}`)
       : hostFault(
           members,
-          `the quota ${quota.name} has no room for ${pod}${trials.length > 1 ? ' for each' : ''}`,
+          `the quota ${quota.name} has no room for ${pod}${trials.length > 1 ? ' of each of them' : ''}`,
           remedy,
         );
   });

@@ -68,12 +68,7 @@ export async function checkPodSteps(
     ...rebuilt.map((address) => checkRebuild(cluster, view, address, api)),
     keepsPods({ stages })
       ? []
-      : proveReturn(
-          cluster,
-          view,
-          { replaced: pods, held: rebuilt.map((address) => [address]), added, leaving },
-          api,
-        ),
+      : proveReturn(cluster, view, { replaced: pods, held: rebuilt.map((address) => [address]), added }, api),
   ]);
   return [
     ...problems.flat(),

@@ -145,7 +145,7 @@ export function proveReturnOfAll({ hosts, signal }: SetWork, view: SetView): Pro
   return proveReturn(
     hosts,
     view,
-    { replaced: all, held: [all], added: [], leaving: [] },
+    { replaced: all, held: [all], added: [] },
     { place: hosts.kubernetes, signal },
   );
 }
