@@ -187,10 +187,11 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'unsupported-setting': {
     meaning: "A setting with which a run can't work.",
     cause:
-      '`leaderServes=no`, `oraclePath`, or `localSessionsEnabled` without `localSessionsUpgradingEnabled`. On Kubernetes also a server that keeps the address of a former pod too long.',
+      '`leaderServes=no`, `oraclePath`, or `localSessionsEnabled` without `localSessionsUpgradingEnabled`. On Kubernetes also groups and weights, or a server that keeps the address of a former pod too long.',
     evidence: '`zoo.cfg`, the Java options of the server, and `--set`.',
     remedy: [
       'Change the setting or the image, and restart the members by hand, one at a time and the leader last.',
+      'Weights on Kubernetes need another order: see docs/how-to/kubernetes.md#remove-weights.',
     ],
   },
   'not-serving': {

@@ -5,6 +5,7 @@ podManagementPolicy: Parallel
 publishNotReadyAddresses: true
 whitelist: srvr,mntr,ruok
 readiness: printf ruok | nc -w 2 127.0.0.1 2181 | grep -q imok
+readinessDelay: 0 # seconds until the first probe
 javaOptions: '' # -Dsun.net.inetaddr.ttl=1 shortens the cache of addresses
 settings: '' # further lines of zoo.cfg
 exporter: false # a first container without a shell

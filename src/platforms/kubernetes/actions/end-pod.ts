@@ -15,8 +15,9 @@ import {
   requestRemedy,
 } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
-import type { SetView } from '../api/read-set.js';
+import { type SetView, wantedPods } from '../api/read-set.js';
 import type { SetPlace } from '../cluster-file.js';
+import { awaitsFirstProbe } from '../observe/first-probe.js';
 import {
   awaitedBefore,
   hasHold,
@@ -86,9 +87,12 @@ function patchPod(
   return runKubectl(['patch', `pod/${name}`, '--type=strategic', `--patch=${patch}`], signal, '', place);
 }
 
-export function evictionRemedy(place: SetPlace, pod: Pod, failure: ApiFailure): string {
+/** With `view`, it knows whether the budget only waits for new pods. */
+export function evictionRemedy(place: SetPlace, pod: Pod, failure: ApiFailure, view?: SetView): string {
   if (failure.cause !== 'too-many-requests')
     return requestRemedy(failure, 'ask for the right to create pods/eviction');
+  const wait = view === undefined ? null : waitRemedy(view, wantedPods(view.set));
+  if (wait !== null) return wait;
   return isReady(pod)
     ? `find out why the disruption budget allows none: ${kubectlLine(place, 'get', 'pdb,pods')}`
     : `it is not Ready. If its data are damaged, use --rebuild ${pod.metadata.name}. Otherwise delete it without the budget: ${kubectlLine(place, 'delete', 'pod', pod.metadata.name)}`;
@@ -99,5 +103,16 @@ export function orderedReadyFault(view: SetView, address: Address): HostProblem 
   const lower = awaitedBefore(view, address);
   if (lower.length === 0) return null;
   const seen = `under OrderedReady, no new pod would follow it while ${formatList(lower)} ${lower.length === 1 ? 'is' : 'are'} not Ready`;
-  return hostFault(address, seen, `first repair ${lower[0] ?? ''}`);
+  return hostFault(address, seen, waitRemedy(view, lower) ?? `first repair ${lower[0] ?? ''}`);
+}
+
+/** Null if none of these pods is new and awaits its first probe. A container in a crash loop has always just started. */
+function waitRemedy(view: SetView, pods: readonly Address[]): string | null {
+  const awaited = pods.filter(
+    (address) =>
+      awaitsFirstProbe(view, address) &&
+      view.pods.get(address)?.status.containerStatuses.every(({ restartCount }) => restartCount === 0),
+  );
+  if (awaited.length === 0) return null;
+  return `wait until ${formatList(awaited)} ${awaited.length === 1 ? 'is' : 'are'} Ready: the readiness probe of a new pod can take a minute or more`;
 }

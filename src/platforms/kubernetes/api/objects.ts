@@ -23,6 +23,12 @@ const metadata = z.object({
   ),
 });
 
+const probe = z.object({
+  initialDelaySeconds: z.int().default(0),
+  periodSeconds: z.int().default(10),
+  successThreshold: z.int().default(1),
+});
+
 const container = z.object({
   name: objectName,
   image: z.string().default(''),
@@ -31,6 +37,8 @@ const container = z.object({
   args: listOf(z.string()),
   env: listOf(z.object({ name: z.string(), value: z.string().default('') })),
   ports: listOf(z.object({ containerPort: z.int(), name: z.string().default('') })),
+  startupProbe: probe.optional(),
+  readinessProbe: probe.optional(),
   volumeMounts: listOf(
     z.object({
       name: z.string(),

@@ -132,7 +132,9 @@ async function checkStop(
   if (pod === undefined || (isRebuilt && !isReady(pod))) return [];
   const tried = await evictPod(api, pod, 'dry-run');
   if (tried.kind === 'answered' || (tried.cause === 'too-many-requests' && !isFirst)) return [];
-  return [hostFault(address, dryRunWords('its eviction', tried), evictionRemedy(api.place, pod, tried))];
+  return [
+    hostFault(address, dryRunWords('its eviction', tried), evictionRemedy(api.place, pod, tried, view)),
+  ];
 }
 
 export async function checkRebuild(

@@ -35,6 +35,7 @@ import { podRemedy } from './pod-remedies.js';
 import { resizeObstacle, wrongPodFinding } from './resize-obstacles.js';
 import { setObstacles, sizeRemedy } from './set-obstacles.js';
 import { plannedPodDisks } from '../actions/keep-pod-disks.js';
+import { weightFindings } from './weighted-pods.js';
 import { secondPodName } from '../actions/second-pod.js';
 import { servingLeader } from '../../../servers/history/served-history.js';
 import { podState, hasJustRestarted } from '../observe/pod-state.js';
@@ -85,6 +86,7 @@ export async function examinePods(
     ? [
         ...(obstacle === undefined ? templateFindings(view) : [obstacle]),
         ...unreadDisks(hosts, view, services),
+        ...weightFindings(membersRead(checked.answers).map(({ observed }) => observed)),
         ...readyWithoutService(view, services),
         ...(await leftoverClaims(hosts, view, signal)),
       ]

@@ -1,5 +1,6 @@
 // Finds the errors in the log of a container.
 
+import { stripVTControlCharacters } from 'node:util';
 import type { Address } from '../../../model/ensemble.js';
 import { localTransport } from '../../../remote/local.js';
 import { shellScript } from '../../../remote/shell-file.js';
@@ -26,7 +27,9 @@ export async function readLogErrors(
   );
   if (log.kind === 'failed') return log;
   const script = shellScript(logErrorsLibrary, 'log_errors | tail -n 40');
-  const end = await localTransport().run('', script, { stdin: log.value, timeoutMs: 10_000, signal });
+  // Bitnami's start scripts write colours.
+  const stdin = stripVTControlCharacters(log.value);
+  const end = await localTransport().run('', script, { stdin, timeoutMs: 10_000, signal });
   if (end.kind === 'unknown') return { kind: 'failed', cause: 'no-answer', reason: end.reason };
   return { kind: 'answered', value: end.stdout.split('\n').filter((line) => line !== '') };
 }

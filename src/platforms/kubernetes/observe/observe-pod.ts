@@ -4,6 +4,7 @@ import type { HostInstance, HostObservation, HostUnknown } from '../../../engine
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import type { SetCluster } from '../cluster-file.js';
+import { withWeightsRemedy } from '../examine/weighted-pods.js';
 import { type SetView, wantedPods, podInName } from '../api/read-set.js';
 import { containerInstance } from './container-instance.js';
 import { hasHold, hasOldTemplate, isReleasable, podState } from './pod-state.js';
@@ -84,7 +85,7 @@ async function observeOnce<Observed extends HostObservation>(
           reason: found.unread ?? 'its server has only just started',
         };
       const files = await readFiles();
-      return files.kind === 'unknown' ? files : { ...files, instance };
+      return files.kind === 'unknown' ? files : { ...withWeightsRemedy(files), instance };
     }
   }
 }

@@ -7,6 +7,7 @@ import { formatList } from '../../../model/wording.js';
 import type { SetView } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { setObstacles } from '../examine/set-obstacles.js';
+import { awaitsFirstProbe } from './first-probe.js';
 import { isReady, podState } from './pod-state.js';
 import type { SetHosts } from './set-hosts.js';
 
@@ -44,10 +45,17 @@ export function podConditions(
 
 const statefulSet = { code: 'statefulset', label: 'StatefulSet as planned', about: [] };
 
-/** A disruption budget refuses the next eviction until the pods are Ready. */
-function readyCondition({ found }: SetCluster, view: SetView, { expectation }: GateMoment): Condition {
+/**
+ * A disruption budget refuses the next eviction until the pods are Ready. In a change of size, a new pod can have to wait for
+ * its quorum. Its probe can need that quorum too, so the gate gives such a pod only the time for its first probe.
+ */
+function readyCondition({ found, resize }: SetHosts, view: SetView, { expectation }: GateMoment): Condition {
   const name = { code: 'pods-ready', label: 'pods Ready' };
-  const about = expectation.serving.filter((address) => !isReady(view.pods.get(address)));
+  const about = expectation.running.filter((address) =>
+    expectation.serving.includes(address)
+      ? !isReady(view.pods.get(address))
+      : resize !== undefined && awaitsFirstProbe(view, address),
+  );
   for (const address of about) {
     const state = podState(view, address, found.container);
     if (state.kind === 'crashed' && state.restarts >= crashLoopRestarts)

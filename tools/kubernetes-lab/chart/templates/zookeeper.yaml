@@ -42,7 +42,7 @@ spec:
             - {name: JDK_JAVA_OPTIONS, value: {{ quote .Values.javaOptions }}}
             - name: SERVERS
               value: "{{ range until (int (or .Values.listed .Values.replicas)) }}{{ $name }}-{{ . }}.{{ $name }}-headless.{{ $.Release.Namespace }}.svc.cluster.local {{ end }}"
-          readinessProbe: {exec: {command: [sh, -c, {{ quote .Values.readiness }}]}, periodSeconds: 5, timeoutSeconds: 5}
+          readinessProbe: {exec: {command: [sh, -c, {{ quote .Values.readiness }}]}, {{ with .Values.readinessDelay }}initialDelaySeconds: {{ . }}, {{ end }}periodSeconds: 5, timeoutSeconds: 5}
           volumeMounts: [{name: data, mountPath: /data}, {name: tmp, mountPath: /tmp}]
       volumes: [{name: tmp, emptyDir: {}}{{ if not .Values.persistence }}, {name: data, emptyDir: {}}{{ end }}]
   {{- if .Values.persistence }}
