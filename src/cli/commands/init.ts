@@ -119,7 +119,8 @@ async function describeStatefulSet(
   const status = await readStatus(cluster, { clusterFile: file });
   printResult(context, status, viewsOf(statusDocument(status)));
   if (!isWorking(status)) return exitStatus.notAsExpected;
-  context.say(`When the pods need a restart: ${spell({ kind: 'restart' }, file)}`);
+  if (status.checks?.findings.some(({ effect }) => effect === 'no-run') !== true)
+    context.say(`When the pods need a restart: ${spell({ kind: 'restart' }, file)}`);
   return exitStatus.done;
 }
 

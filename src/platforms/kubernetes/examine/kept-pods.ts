@@ -63,7 +63,7 @@ function hintFor(pods: readonly Address[], seen: string, remedy: string): readon
   return pods.length === 0 ? [] : [hostHint(formatList(pods), seen, remedy)];
 }
 
-async function keptPodFaults(
+export async function keptPodFaults(
   hosts: SetHosts & HostReach,
   view: SetView,
   address: Address,

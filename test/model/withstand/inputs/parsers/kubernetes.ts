@@ -11,8 +11,10 @@ import { parseSetFile } from '../../../../../src/platforms/kubernetes/cluster-fi
 import { podsOf } from '../../../../../src/platforms/kubernetes/discover/find-set.js';
 import { setObstacles } from '../../../../../src/platforms/kubernetes/examine/set-obstacles.js';
 import { podState } from '../../../../../src/platforms/kubernetes/observe/pod-state.js';
-import { podObject, setObject, viewOf } from '../../../../support/kubernetes-objects.js';
-import type { Parser } from '../parser.js';
+import { podObject, setObject, viewOf, storedSet } from '../../../../support/kubernetes-objects.js';
+import { linesOf, type Parser, reporting } from '../parser.js';
+import { keptPodFaults } from '../../../../../src/platforms/kubernetes/examine/kept-pods.js';
+import { setHosts } from '../../../../../src/platforms/kubernetes/observe/set-hosts.js';
 
 const view = viewOf();
 const kubernetes = { context: 'test', namespace: 'default', statefulSet: 'zk', dnsSeconds: 30 };
@@ -63,6 +65,12 @@ export const kubernetesParsers: readonly Parser[] = [
       '{"status":{"token":"abc","expirationTimestamp":"2026-12-30T03:38:07Z"}}',
     ],
     parse: (text) => [apiRouteOf(parseKubeconfig(text)), parsePluginLogin(text, 0)],
+  },
+  {
+    name: 'the processes of a container',
+    files: ['platforms/kubernetes/examine/kept-pods'],
+    seeds: [linesOf('mayKill=yes', 'keeper=supervisord')],
+    parse: (text) => keptPodFaults({ ...setHosts(storedSet()), ...reporting(text) }, view, 'zk-0'),
   },
   {
     name: 'cluster file of Kubernetes',
