@@ -48,8 +48,10 @@ function stageWords({ from, stages }: Plan, stage: Stage): string {
     const servers = [...new Set([...inSteps, ...work.servers])];
     const words = stageChange(stageOf(stage, { ...work, servers }));
     const { versions } = factsOf(work.how);
+    const inPods =
+      work.how.kind === 'container' ? '; only the containers, so the pods keep their addresses' : '';
     const isListed = versions === null || versions.from === versions.to;
-    return `${words}${isListed ? '' : `: ${formatList(servers)}`}${servers.length > 1 ? ', in this order' : ''}`;
+    return `${words}${isListed ? '' : `: ${formatList(servers)}`}${servers.length > 1 ? ', in this order' : ''}${inPods}`;
   }
   const later = stages.filter(({ number }) => number > stage.number);
   const returns = missingFrom(stage.ensemble, stage.from).flatMap((address) => {

@@ -71,7 +71,7 @@ function toDoWhenFinished(report: RunReport): Answer {
   const asBefore = doubt === null ? 'Clients connect as before.' : 'Connection strings stay valid.';
   const ofChange = toDoAfterChange(report, asBefore);
   const { text, more } = hasResizedPods(report)
-    ? { text: 'Restore the chart', more: `${chartSentences} ${ofChange.more}` }
+    ? { text: 'Update the clients, then restore the chart', more: `${ofChange.more} ${chartSentences}` }
     : ofChange;
   if (doubt === null) return { text: text ?? 'Nothing', more };
   return text === null
@@ -85,8 +85,8 @@ function hasResizedPods(report: RunReport): boolean {
 
 /** In this order, because a chart can write its usual list in another form. `RollingUpdate` would then restart all pods. */
 const chartSentences = [
-  'Keep the present replicas.',
-  'If the chart derives its server list from them, take your list out of its values, and upgrade it, still with OnDelete.',
+  'In the chart, keep the present replicas.',
+  'If it derives its server list from them, take your list out of its values, and upgrade it, still with OnDelete.',
   `If ${spell({ kind: 'status' })} then reports a newer template, run ${spell({ kind: 'restart' })}.`,
   'Only then restore your usual update strategy.',
 ].join(' ');

@@ -57,7 +57,10 @@ describe.skipIf(lacking !== null)(`a restart${lacking === null ? '' : ` (${lacki
         { chosen: ['step-intent', 'step-acted'], each: 'step-' },
         zk.killed,
       );
-      expect(expectStatus(end, 0)).toContain('has not seen whether their sessions have survived');
+      expectStatus(end, 0);
+      expect(expectStatus(await zk.run('show'), 0)).toContain(
+        'has not seen whether their sessions have survived',
+      );
       expect(await restarts(zk)).toBe('1 1 1');
 
       const again = expectStatus(await zk.run('apply', '--restart', 'zk-0', '--keep-pods', '--yes'), 0);

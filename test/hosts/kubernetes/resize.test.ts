@@ -196,7 +196,7 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
       }
       const said = expectStatus(await zk.run(...args), 0);
       expect(said).toContain('SERVERS: "zk-0.zk-headless.');
-      expect(said).toContain('Restore the chart');
+      expect(said).toContain('restore the chart');
       expect(requests.at(-1)).toBe(`${end} of ${end}`);
       expect(await verdict()).toMatchObject({ lost: noLoss(end) });
       await expectSize(zk, end);

@@ -14,7 +14,7 @@ test.each([
   ['recovery-before', /the kept disk-\d+ on zk1 before 0x/],
   ['mesos-restart', /estarting the Mesos master on 172/],
   ['kubernetes-kept-pods', /Restart 3 of 3 pods/],
-  ['kubernetes-half-done', /Restore the chart/],
+  ['kubernetes-half-done', /restore the chart/],
 ])('the stored run %s opens, and the schemas of 0.3.0 refuse it', async (name, words) => {
   const folder = join(checkout, 'test/fixtures', name);
   const records = readFileSync(join(folder, 'journal.jsonl'), 'utf8').trimEnd().split('\n').map(jsonOf);

@@ -8,13 +8,13 @@ import { podInName } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 
 /** A line of YAML, and where it belongs. */
-export interface ListValue {
+export interface ChartList {
   readonly place: string;
   readonly line: string;
 }
 
 /** Null: no variable of the server's container has the list. */
-export function listValue({ found }: SetCluster, set: StatefulSet, list: Ensemble): ListValue | null {
+export function listValue({ found }: SetCluster, set: StatefulSet, list: Ensemble): ChartList | null {
   const { env = [] } = set.spec.template.spec.containers.find(({ name }) => name === found.container) ?? {};
   const has = (variable: string): boolean => env.some(({ name }) => name === variable);
   // Pulsar's own list has bare names, but a list in its values goes into the server lines as it is.
@@ -38,7 +38,11 @@ export function listValue({ found }: SetCluster, set: StatefulSet, list: Ensembl
     .toSorted((a, b) => Number(/SERVERS/.test(b.name)) - Number(/SERVERS/.test(a.name)));
   if (variable === undefined) return null;
   return variable.name === 'ZOO_SERVERS' && has('BITNAMI_DEBUG')
-    ? { place: 'in the values of Bitnami’s chart (13.6 or later)', line: `zooServers: "${variable.text}"` }
+    ? {
+        place:
+          'in the values of Bitnami’s chart (13.6 or later, where OnDelete also needs updateStrategy.rollingUpdate=null)',
+        line: `zooServers: "${variable.text}"`,
+      }
     : { place: 'as the variable of the container', line: `${variable.name}: "${variable.text}"` };
 }
 
