@@ -63,6 +63,8 @@ export interface PlanRequest extends Pick<
    * has.
    */
   readonly quorumKerberos?: boolean;
+  /** The servers that each start gives their usual id and server list. */
+  readonly fixedLists?: readonly Address[];
   /** TLS and SASL between the servers, for each server that was observed. Absent: none was observed. */
   readonly security?: readonly ServerSecurity[];
 }

@@ -85,6 +85,7 @@ export interface ServerView {
     readonly enabled: string;
     /** Why discovery has not found its service, and what helps. */
     readonly unknown?: { readonly reason: string; readonly remedy: string } | undefined;
+    readonly limits?: readonly { readonly prevents: readonly string[] }[] | undefined;
   };
   readonly ports: Ports;
 }
@@ -108,6 +109,7 @@ export function serverView(site: Site, address: Address): ServerView | undefined
       running: fillTemplate(place, commands.running),
       enabled: fillTemplate(place, commands.enabled),
       unknown: commands.unknown,
+      limits: commands.limits,
     },
     ports: portsOf(site, host),
   };

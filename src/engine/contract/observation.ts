@@ -56,6 +56,8 @@ export interface HostObservation {
   readonly syncTimeMs?: number | null;
   /** Set if the server requires Kerberos from other servers. */
   readonly quorumKerberos?: true;
+  /** Set if each start gives the server its usual id and server list. So it can't start as a seed. */
+  readonly hasFixedList?: true;
   /** The keys for TLS and SASL between the servers that are `true` in `zoo.cfg`. Absent: none. */
   readonly securityKeys?: readonly string[];
   /**

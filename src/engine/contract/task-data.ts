@@ -77,6 +77,11 @@ export const taskOutputsSchema = z.object({
     )
     .readonly()
     .optional(),
+  /** For each server in a container: lines such as `ZOO_MY_ID: "1"`, which give its next container the new server list. */
+  containerValues: z
+    .array(z.object({ host: address, lines: z.array(z.string()).readonly() }))
+    .readonly()
+    .optional(),
   /** New members that will not start after a reboot, although other members do. */
   withoutBoot: z.array(address).readonly().optional(),
   /** The servers that a recovery has started, although it could not make them start after a reboot. */

@@ -117,6 +117,14 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence: 'The file, and what is wrong in it.',
     remedy: ['Correct the file. The server needs no restart.'],
   },
+  'start-variables': {
+    meaning: 'The next start of the container would give the server another server list or another id.',
+    cause:
+      "Confluent's image, and a container that a unit creates at each start, take both from variables. A variable or a file was changed after the last start.",
+    evidence:
+      'The variables of the container and those that its unit passes, beside `zoo.cfg` and `myid`.',
+    remedy: ['Set the printed values where the container is defined.'],
+  },
   'key-store': {
     meaning:
       "The server's account can't load a key store, a trust store or the JAAS file, or its certificate has expired.",
@@ -264,6 +272,26 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence: 'The real path of `version-2`, and its file system.',
     remedy: [
       'On one member at a time: stop the server, move the folder, correct `zoo.cfg`, and start the server.',
+    ],
+  },
+  'unnamed-volume': {
+    meaning:
+      'Snapshots or transaction logs are in a volume without a name. After `docker compose down` or `docker rm`, the next container gets an empty one.',
+    cause:
+      'The image declares a volume, such as `/datalog`, and the container has no mount at exactly this path.',
+    evidence: 'The mounts of the container.',
+    remedy: [
+      'On one member at a time: stop the container, copy the folder to the host with `docker cp`, and mount the copy at the same path. It must belong to the user of the container.',
+    ],
+  },
+  'container-variables': {
+    meaning:
+      'A new container would get another server list or another id than the member has. Without a server list, it would serve alone.',
+    cause: 'The members have changed since the container was created.',
+    evidence:
+      'The variables of the present container, beside `zoo.cfg` and `myid`. Succession reads neither your Compose file nor a `zoo.cfg` that is built into your image.',
+    remedy: [
+      'Set the printed values, and create the containers again: see [Docker Compose](../how-to/use-docker-compose.md).',
     ],
   },
   'small-heap': {

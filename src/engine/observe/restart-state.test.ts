@@ -254,3 +254,28 @@ describe('where a restart replaces the host', () => {
     expect(stateWith(found, { ...afterStep, stage })).toBe('host-unknown');
   });
 });
+
+test.each([true, false])(
+  'a member with a fixed server list gets a seed only while it serves: %s',
+  (running) => {
+    const rebuilt = '10.0.0.1';
+    const addresses = from.map(({ address }) => address);
+    const isDown = (address: string): boolean => address === rebuilt && !running;
+    const reading = readRestartState(
+      {
+        ...context,
+        stage: { ...stage, ensemble: from, fresh: [rebuilt] },
+        seeds: { planned: [rebuilt], stamp: context.stamp, started: [] },
+      },
+      {
+        hosts: new Map(
+          addresses.map((one) => [one, host(one, { hasFixedList: true, running: !isDown(one) })]),
+        ),
+        services: new Map(
+          addresses.map((one) => [one, service(one, isDown(one) ? { port: 'refused', mode: null } : {})]),
+        ),
+      },
+    );
+    expect(reading.kind === 'state' && reading.stageState.seeds).toEqual(running ? [rebuilt] : undefined);
+  },
+);

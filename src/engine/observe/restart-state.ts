@@ -41,7 +41,7 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
   }
   const leaders = leadersOf(snapshot.services).filter((address) => addresses.includes(address));
   if (leaders.length > 1) return refusedState(twoLeaders(leaders, snapshot));
-  const seeds = context.seeds?.planned ?? [];
+  const seeds = (context.seeds?.planned ?? []).filter((address) => canSeed(snapshot, address));
   const startable = (context.startable ?? []).filter((address) => canStartAgain(context, snapshot, address));
   return {
     kind: 'state',
@@ -64,6 +64,14 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
       ...(seeds.length > 0 && reconfigurableHost(snapshot) !== null ? { seedsFollow: true } : {}),
     },
   };
+}
+
+/** The seed of a serving member is a second server. That of any other is its own server, with other files. */
+function canSeed({ hosts, services }: ClusterSnapshot, address: Address): boolean {
+  const host = hosts.get(address);
+  return (
+    host?.kind !== 'observed' || host.hasFixedList !== true || (services.get(address)?.mode ?? null) !== null
+  );
 }
 
 function instancesIn({ hosts }: ClusterSnapshot): { readonly instances?: ReadonlyMap<Address, string> } {

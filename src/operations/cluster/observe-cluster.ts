@@ -84,6 +84,8 @@ export interface PlanningFacts {
   readonly reconfigure?: boolean;
   /** Whether the servers authenticate each other by Kerberos. */
   readonly quorumKerberos?: boolean;
+  /** The servers that each start gives their usual id and server list. */
+  readonly fixedLists?: readonly Address[];
 }
 
 export function observeCluster(cluster: LiveCluster, stop?: AbortSignal): Promise<ClusterSnapshot> {
@@ -244,6 +246,9 @@ export function planningFacts(
     leader: leaders.length === 1 ? (leaders[0] ?? null) : null,
     zookeeper: versions[0] ?? cluster.zookeeperVersion,
     reconfigure: reconfigurableHost(snapshot) !== null,
+    fixedLists: [...snapshot.hosts.values()].flatMap((host) =>
+      host.kind === 'observed' && host.hasFixedList === true ? [host.address] : [],
+    ),
     quorumKerberos: [...snapshot.hosts.values()].some(
       (host) => host.kind === 'observed' && host.quorumKerberos === true,
     ),

@@ -289,6 +289,7 @@ export function planRequested(
     ...(stageFindings === undefined ? {} : { stageFindings }),
     ...(listed === undefined ? {} : { listed }),
     ...(request.reconfig || live.reconfigure === true ? { reconfigure: true } : {}),
+    ...(live.fixedLists !== undefined && live.fixedLists.length > 0 ? { fixedLists: live.fixedLists } : {}),
     ...(live.quorumKerberos === true ? { quorumKerberos: true } : {}),
     ...observedSecurity(live),
     ...halfDoneRequest(live),

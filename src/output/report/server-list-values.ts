@@ -29,10 +29,19 @@ export function serverListValues(tasks: FinishedTasks): readonly ListValue[] {
     ({ id, host, role }) =>
       `{ id: ${id}, host: ${JSON.stringify(host)}${role === 'observer' ? ', role: observer' : ''} }`,
   );
-  return [
-    { tool: 'Ansible', text: `zookeeper_servers: [${hosts.join(', ')}]` },
-    { tool: 'Docker Compose', text: `ZOO_SERVERS: ${JSON.stringify(serverListLines(tasks).join(' '))}` },
-  ];
+  return [{ tool: 'Ansible', text: `zookeeper_servers: [${hosts.join(', ')}]` }, ...composeValues(tasks)];
+}
+
+/** Without containers of a known image, the value has the form of the official one. */
+function composeValues(tasks: FinishedTasks): readonly ListValue[] {
+  const values = tasks.findLast(({ outputs }) => outputs.serverList !== undefined)?.outputs.containerValues;
+  if (values === undefined)
+    return [
+      { tool: 'Docker Compose', text: `ZOO_SERVERS: ${JSON.stringify(serverListLines(tasks).join(' '))}` },
+    ];
+  return values.flatMap(({ host, lines }) =>
+    lines.map((text) => ({ tool: `Docker Compose on ${host}`, text })),
+  );
 }
 
 /** What to commit, for the whole report. */

@@ -12,7 +12,14 @@ import { moveOf, isByReconfiguration } from '../work/stage-work.js';
 const reservedIds = 9;
 
 /** Why this ensemble accepts no unlisted observers; null: it does. */
-export function seedObstacle({ current, observers = [] }: PlanRequest): string | null {
+export function seedObstacle({
+  current,
+  observers = [],
+  down = [],
+  fixedLists = [],
+}: PlanRequest): string | null {
+  const fixed = down.find((address) => fixedLists.includes(address));
+  if (fixed !== undefined) return `the container of ${fixed} can't start as an observer`;
   const highest = Math.max(...[...current, ...observers].map((server) => server.id));
   // An ensemble with a larger id runs without `extendedTypesEnabled` (`EphemeralType`), so it has no limit.
   return highest <= largestId && highest + reservedIds > largestId

@@ -12,6 +12,8 @@ const lockFile = shellFile(new URL('./shell/lock.sh', import.meta.url));
 
 const serverReadsFile = shellFile(new URL('./shell/server-reads.sh', import.meta.url));
 
+const writeCopyFile = shellFile(new URL('./shell/write-copy.sh', import.meta.url));
+
 const filesFile = shellFile(new URL('./shell/files.sh', import.meta.url), [
   'dynamic',
   'configuration_folder_owner',
@@ -41,6 +43,7 @@ export function fileLibraries(ownership = unknownOwnership, dynamic = ''): Shell
     attributesLibrary,
     asServerLibrary,
     serverReadsFile({}),
+    writeCopyFile({}),
     filesFile({
       dynamic,
       configuration_folder_owner: ownership.configurationFolder,

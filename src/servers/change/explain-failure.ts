@@ -60,6 +60,14 @@ export function explainScriptFailure(
       `${afterCommand} ${configurationPath} has another server list: ${detail.trim() || 'none'}`,
       `restore the server lines in ${configurationPath}, as on the other members. A package can have replaced that file. Then resume`,
     ],
+    'container-variables': [
+      `the server on ${address} was not started, because its container would get ${detail}`,
+      'correct this variable where the container is defined. Unless a unit creates the container, create it again without starting it: docker compose up --no-start. Then resume',
+    ],
+    'container-started': [
+      `the command of --while-stopped has started a container on ${address} with another server list, from ${detail}. That container is stopped now`,
+      `correct ${detail}, and create the container again without starting it: docker compose up --no-start. If its log has shown that it served alone, rebuild ${address}. Otherwise resume`,
+    ],
     'lost-id': [`${afterCommand} ${detail} is missing or has another id`, `restore ${detail}, then resume`],
     'lost-data': [`${afterCommand} ${detail} has no data`, restoreData],
     'lost-files': [`${afterCommand} version-2 has no file ${detail}.* any more`, restoreData],

@@ -236,7 +236,7 @@ export const knownMessages: readonly KnownMessage[] = [
   },
   {
     pattern: /Cannot assign requested address|Unresolved address/,
-    cause: 'its own address is none of this host',
+    cause: "it can't listen at its own address",
     subject: 'own-name',
     remedy: inZooCfg('correct the name in DNS or /etc/hosts, or its server line or clientPortAddress'),
   },

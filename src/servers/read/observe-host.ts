@@ -121,6 +121,9 @@ function observationOf(cluster: Site, host: ServerView, answer: Answer): Observe
     listVersion: files !== null && writesItsList(cluster, files) ? versionInName(files) : null,
     syncTimeMs: syncTimeMs((key) => settings.get(key)),
     ...(acceptsListedHostsOnly(settings) ? { quorumKerberos: true } : {}),
+    ...(host.commands.limits?.some(({ prevents }) => prevents.includes('server-list')) === true
+      ? { hasFixedList: true }
+      : {}),
     ...(securityKeys.length > 0 ? { securityKeys } : {}),
     stamp: answer.stamp === '' ? null : answer.stamp,
     hasData: answer.data,

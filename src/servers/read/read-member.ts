@@ -18,6 +18,7 @@ import type { PeerLine } from '../examine/peer-ports.js';
 import { type KnownHost, printed, readServer } from '../host/run-script.js';
 import { hostScript, serverLogLibrary } from './host-script.js';
 import type { ObservedServer } from './observe-host.js';
+import type { NamedServer } from '../zoo-cfg/named-list.js';
 import { listOf } from '../zoo-cfg/server-files.js';
 import { nameCacheSchema, nameCacheScript } from './name-cache.js';
 import { type NextOptions, nextOptionsOf, optionFilesSchema } from './next-options.js';
@@ -92,6 +93,8 @@ export interface ConfiguredMember<View = ServerView> extends CheckedMember, Star
   readonly observed: ObservedServer;
   /** Why its server list can't be read, with the place. Null: it can be read, or there is no `zoo.cfg`. */
   readonly listFault: string | null;
+  /** Empty if its server list can't be read. */
+  readonly servers: readonly NamedServer[];
   /** The lines of its server list. One with several addresses is left out: a server needs only one of them. */
   readonly peers: readonly PeerLine[];
   readonly next: NextOptions;
@@ -137,7 +140,8 @@ export async function readMember<View extends ServerView>(
   const host = await readServer(hosts, view, script, memberSchema);
   if (host.kind === 'unknown') return host;
   const next = nextOptionsOf(host.options, host, starter);
-  const peers = (list?.kind === 'list' ? list.servers : []).flatMap(({ address: peer, addresses }) =>
+  const servers = list?.kind === 'list' ? list.servers : [];
+  const peers = servers.flatMap(({ address: peer, addresses }) =>
     addresses.length === 1 ? [{ ...addresses[0], address: peer }] : [],
   );
   return {
@@ -153,6 +157,7 @@ export async function readMember<View extends ServerView>(
     start: host,
     ownName,
     listFault: list?.kind === 'unsupported' ? list.reason : null,
+    servers,
     peers,
     next,
     cache: host,

@@ -93,7 +93,7 @@ printf '\312\376\272\276\0\0\0\377\0\0' >org/apache/zookeeper/server/quorum/Quor
   "it can't load its data": { before: `mkdir -p ${files}/currentEpoch/folder` },
   'another program has one of its ports': { settings: ['clientPortAddress=ADDRESS_2'] },
   // An address for documentation (RFC 5737). The server only tries to listen there.
-  'its own address is none of this host': { settings: ['clientPortAddress=192.0.2.1'] },
+  "it can't listen at its own address": { settings: ['clientPortAddress=192.0.2.1'] },
   // Two lines lead to one server.
   'another server uses its id': {
     settings: ['server.2=ADDRESS_1:2889:3888', 'server.3=ADDRESS_1:2890:3890'],

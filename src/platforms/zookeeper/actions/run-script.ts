@@ -20,6 +20,7 @@ import {
   secondServerLibrary,
   serverLogLibrary,
 } from '../../../servers/read/host-script.js';
+import { nextContainerLibrary } from '../containers/next-container.js';
 import { clientReach, type HostView, hostView } from '../observe/host-view.js';
 import { checkListAfterStart } from '../server-list/list-command.js';
 import type { ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
@@ -36,6 +37,7 @@ const serviceFile = shellFile(new URL('../shell/service.sh', import.meta.url), [
   'quorum_port',
   'client_port',
 ]);
+const startContainerFile = shellFile(new URL('../containers/shell/start-container.sh', import.meta.url));
 const dataFile = shellFile(new URL('../shell/data.sh', import.meta.url), ['freed']);
 
 export interface ActionTarget {
@@ -143,6 +145,8 @@ function librariesFor(
     connectionsLibrary,
     secondServerLibrary,
     fileLibraries(ownership, newFiles?.files.dynamic?.path),
+    nextContainerLibrary(host),
+    startContainerFile({}),
     serviceFile({
       start_command: commands.start,
       stop_command: commands.stop,

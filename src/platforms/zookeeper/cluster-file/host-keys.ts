@@ -23,6 +23,15 @@ const absolute = template
 /** To a shell, `systemctl start` with a no-break space is one word. */
 const command = template.overwrite((text) => withPlainBlanks(text, 'unquoted'));
 
+/** `prevents`: another server list, other settings, or work that needs a host with the server's own ports. */
+const limitSchema = z
+  .strictObject({
+    prevents: z.array(z.enum(['server-list', 'settings', 'own-host'])).readonly(),
+    reason: z.string(),
+    remedy: z.string(),
+  })
+  .readonly();
+
 /** Shell commands. `{directory}` and `{address}` are replaced by one shell word each. */
 export const commandsSchema = z
   .strictObject({
@@ -45,6 +54,8 @@ export const commandsSchema = z
     isByHand: z.literal(true).optional(),
     /** Why `start` and `stop` are not known, and what helps. The server can be observed, but not changed. */
     unknown: z.strictObject({ reason: z.string(), remedy: z.string() }).readonly().optional(),
+    /** What a run can't do with this server, although it can stop and start it. */
+    limits: z.array(limitSchema).readonly().optional(),
   })
   .readonly();
 

@@ -343,7 +343,8 @@ function hostOf(
   const log = written === undefined || written.startsWith('/') ? written : join('/', server.folder, written);
   const service = detectService(server);
   // An operator who writes both the commands and the path of `zoo.cfg` describes files on the host.
-  const isGiven = service.kind === 'unknown' && commands !== undefined && given.configuration !== undefined;
+  const isLimited = service.kind === 'unknown' || service.commands(server.configuration).limits !== undefined;
+  const isGiven = isLimited && commands !== undefined && given.configuration !== undefined;
   const container = isGiven ? undefined : (service.container ?? undefined);
   // `init --zoo-cfg` can name the file on the host.
   const configuration = (container === undefined ? given.configuration : undefined) ?? server.configuration;

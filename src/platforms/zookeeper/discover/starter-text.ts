@@ -7,7 +7,7 @@ import { capital, formatList } from '../../../model/wording.js';
 import { isSettingOn } from '../../../servers/read/read-server.js';
 import type { GivenCluster } from '../cluster-file/cluster-file.js';
 import { ownersOf } from '../../../servers/read/owners.js';
-import { detectService } from '../managers/registry.js';
+import { commandsFor, detectService } from '../managers/registry.js';
 import type { DetectedService } from '../managers/service-manager.js';
 import type { FoundEnsemble } from './complete-cluster.js';
 import { type FoundMember, plainPort } from '../../../servers/discover/found-member.js';
@@ -181,7 +181,11 @@ export function openQuestions({ members, silent, servers, isRunning }: FoundEnse
     ...[...members].flatMap(([address, { asked, server }]) => {
       const service = detectService(server);
       const fault = service.kind === 'unknown' ? service : rewriteFault(server);
+      const { limits = [] } = commandsFor(service, server.configuration);
       return [
+        ...limits.map(
+          ({ reason, remedy }) => `${address}: ${reason}. Before a change of members, ${remedy}.`,
+        ),
         ...(fault === undefined
           ? []
           : [

@@ -16,6 +16,7 @@ import { connectorOver } from '../../../servers/connections/cluster-connector.js
 import { dialAddress, portsAt } from '../../../servers/site.js';
 import { serverRebootFaults } from '../actions/reboot.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
+import { needsOfStage, serviceFaults } from '../containers/limits.js';
 import { credentialsFor } from '../../../servers/access/credentials.js';
 import { haveSamePlaces, hostView } from '../observe/host-view.js';
 import type { ObservedServer } from '../../../servers/read/observe-host.js';
@@ -222,7 +223,7 @@ async function checkFurtherRights({ hosts, plan, planned, observed }: Subject): 
 }
 
 /** The run knows how to stop and start each server that it changes. */
-function checkCommands({ hosts, planned: { changed, observers } }: Subject): CheckResult {
+function checkCommands({ hosts, plan, planned: { changed, observers } }: Subject): CheckResult {
   const views = [...new Set([...changed, ...observers])].flatMap(
     (host) => hostView(hosts.cluster, host) ?? [],
   );
@@ -231,9 +232,7 @@ function checkCommands({ hosts, planned: { changed, observers } }: Subject): Che
     'will start with the command line of the running server, so a new Java, new jars or new options take no effect';
   const remedy = 'to use a script instead, write the key `commands` into the cluster file';
   return checked([
-    ...views.flatMap(({ address, commands: { unknown } }) =>
-      unknown === undefined ? [] : [hostFault(address, unknown.reason, unknown.remedy)],
-    ),
+    ...views.flatMap((view) => serviceFaults(view, plan.stages.flatMap(needsOfStage))),
     ...(repeated.length > 0 ? [hostHint(formatList(repeated), seen, remedy)] : []),
   ]);
 }

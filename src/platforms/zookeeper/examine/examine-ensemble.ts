@@ -11,6 +11,7 @@ import { withPlatformCheck, watchAnswers } from '../../../servers/examine/lost-a
 import { isSettingOn, hasProcess } from '../../../servers/read/read-server.js';
 import { type EnsembleRule, membersRead } from '../../../servers/examine/rules.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { containerFindings } from '../containers/container-checks.js';
 import { clientReach, hostView, type HostView } from '../observe/host-view.js';
 import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
 import { observeHost } from '../../../servers/read/observe-host.js';
@@ -75,6 +76,7 @@ export async function examineEnsemble(
 export const plainRules: readonly EnsembleRule<PlainMember>[] = [
   (members, { passingLists }) => fileMismatches(members, passingLists),
   (members) => members.flatMap(startFindings),
+  (members) => members.flatMap(containerFindings),
   optionFindings,
   nameCacheFindings,
   (members) => members.flatMap(ownerFindings),

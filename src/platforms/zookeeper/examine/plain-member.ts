@@ -16,28 +16,40 @@ import {
   nextStartScript,
 } from '../../../servers/read/read-member.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { wildcardRemedy } from '../containers/container-checks.js';
+import { type NextContainer, readNextContainer } from '../containers/next-container.js';
 import { repeatsCommandLine } from '../managers/by-hand.js';
 import { requiredCommands } from '../managers/service-manager.js';
 import { type HostView, viewOf } from '../observe/host-view.js';
 
-export type PlainMember = ConfiguredMember<HostView>;
+export interface PlainMember extends ConfiguredMember<HostView> {
+  /** Null: the server runs in no container. */
+  readonly nextContainer: NextContainer | null;
+}
 
 export type PlainStart = StartReading<HostView>;
 
 /** Read-only. */
-export function readPlainMember(
+export async function readPlainMember(
   hosts: ClusterHosts,
   service: ServiceObservation,
   observed: ObservedServer,
   request: Pick<ExamRequest, 'settings'>,
 ): Promise<KnownHost<PlainMember> | HostUnknown> {
   const view = viewOf(hosts.cluster, service.address);
-  return readMember(
-    hosts,
-    { view, starter: starterOf(view), service, observed, remedy: hostRemedy },
-    request,
-  );
+  const remedy = view.container === null ? hostRemedy : containerRemedy;
+  const [member, nextContainer] = await Promise.all([
+    readMember(hosts, { view, starter: starterOf(view), service, observed, remedy }, request),
+    readNextContainer(hosts, view),
+  ]);
+  if (member.kind === 'unknown') return member;
+  return nextContainer?.kind === 'unknown' ? nextContainer : { ...member, nextContainer };
 }
+
+const containerRemedy: typeof hostRemedy = (cure, member) =>
+  cure.kind === 'known-error' && cure.message.subject === 'own-name'
+    ? wildcardRemedy
+    : hostRemedy(cure, member);
 
 /** Reads a host that will get a server. Null if it does not answer. Read-only. */
 export async function readNewHost(hosts: ClusterHosts, view: HostView): Promise<PlainStart | null> {

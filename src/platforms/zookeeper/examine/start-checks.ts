@@ -4,6 +4,7 @@ import { memberFinding, type MemberFinding, unchecked } from '../../../engine/co
 import { isLoopback } from '../../../model/address.js';
 import { isSettingOn, restartRemedy } from '../../../servers/read/read-server.js';
 import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
+import { wildcardRemedy } from '../containers/container-checks.js';
 import type { PlainMember, PlainStart } from './plain-member.js';
 
 export function startFindings(member: PlainMember): readonly MemberFinding[] {
@@ -64,7 +65,7 @@ function programFindings({ address, view, start, next }: PlainMember): readonly 
 
 /** A server opens its election port and its quorum port at the address that its own name has on its own host. */
 export function addressFindings(
-  { view: { address, dial, configurationPath }, start, ownName }: PlainStart,
+  { view: { address, dial, configurationPath, container }, start, ownName }: PlainStart,
   listensEverywhere: boolean,
 ): readonly MemberFinding[] {
   const { ownAddress, localAddress } = start;
@@ -76,9 +77,11 @@ export function addressFindings(
   if (ownAddress === '') return defect(`it can't resolve its own name ${ownName}`);
   if (isLoopback(ownAddress))
     return defect(`it resolves its own name ${ownName} to ${ownAddress}, where no other member reaches it`);
-  return localAddress.length === 0 || localAddress.includes(ownAddress)
-    ? []
-    : defect(`its server line has the address ${ownAddress}, which is none of this host`);
+  if (localAddress.length === 0 || localAddress.includes(ownAddress)) return [];
+  const seen = `its server line has the address ${ownAddress}`;
+  return container === null
+    ? defect(`${seen}, which is none of this host`)
+    : [memberFinding('own-address', address, `${seen}, which its container does not have`, wildcardRemedy)];
 }
 
 /** Whether our account may stop and start the server. */

@@ -56,6 +56,7 @@ export async function upgradeFaults(
       ...(host.container === null ? javaFaults(host.address, reading.java, step) : []),
       ...(await passwordProblems(hosts, upgrade, 'fips-mode' in settingsOf(first.config))),
       ...(crosses(step, '3.5.0') ? await leaving34Problems(hosts, upgrade) : []),
+      ...(await lostDefaults(hosts, upgrade)),
       ...startProblems(upgrade),
       ...releaseFolderHints(host, reading.realConfiguration, step.from, first.whileStopped ?? ''),
     ];
@@ -119,6 +120,23 @@ async function passwordProblems(
       ? hostFault(host.address, `it ${seen}`, remedy)
       : hostHint(host.address, seen, remedy),
   ];
+}
+
+/** A run keeps the defaults of the former version by lines in `zoo.cfg`. Some containers lose these at their start. */
+async function lostDefaults(
+  hosts: ClusterHosts,
+  { host, step, settings }: ServerUpgrade,
+): Promise<readonly HostProblem[]> {
+  const limit = host.commands.limits?.find(({ prevents }) => prevents.includes('settings'));
+  if (limit === undefined) return [];
+  const lines = Object.entries(formerDefaults(step, settings, await passwordLoginsOn(hosts, host, settings)));
+  return lines.map(([key, value]) =>
+    hostFault(
+      host.address,
+      `ZooKeeper ${step.to} needs ${key}=${value} to work as before, but ${limit.reason}`,
+      `first set ${key} by a variable of the container, or by the Java option -Dzookeeper.${key}`,
+    ),
+  );
 }
 
 /** Settings and files with which the new version would not start, or would not join the other members. */

@@ -10,7 +10,9 @@ import type { ServerProcess } from '../../../servers/discover/server-process.js'
 import {
   type Container,
   type DetectedService,
+  type KnownService,
   type ServiceCommands,
+  type ServiceLimit,
   type ServiceManager,
   type UnknownService,
   unknownService,
@@ -39,14 +41,31 @@ function containerService(server: ServerProcess): DetectedService {
   const [, how = '', by = ''] = /^(\S+) ?(.*)$/.exec(server.containerStarter) ?? [];
   // While a container that is created at each start does not exist, nothing can tell its mounts.
   const container: Container = { program, name, restart, mounts: how === '' ? undefined : mounts };
-  const refusal =
-    starterRefusal(container, { how, by }) ??
-    imageRefusal(name, server.environment) ??
-    networkRefusal(name, network, ports) ??
-    mountRefusal(name, mounts, { how, by }, server);
+  const refusal = starterRefusal(container, { how, by }) ?? mountRefusal(name, mounts, { how, by }, server);
   if (refusal !== null) return { ...refusal, container };
+  const isMounted = pathOnHost(server.configuration, mounts, how !== '') !== null;
+  const limits = [
+    ...imageLimits(name, server, isMounted),
+    ...networkLimits(name, network, ports),
+    ...(how === 'unit' && !isMounted ? [unitLimit(name, by, server.configuration)] : []),
+  ];
+  const service =
+    how === 'unit'
+      ? unitService(by, server, () => containerCommands(container).running)
+      : engineService(container);
+  return {
+    ...service,
+    container,
+    commands: (configuration) => ({
+      ...service.commands(configuration),
+      ...(limits.length > 0 && { limits }),
+    }),
+  };
+}
+
+function engineService(container: Container): KnownService {
+  const { program, name } = container;
   const commands = containerCommands(container);
-  if (how === 'unit') return { ...unitService(by, server, () => commands.running), container };
   const ready = readyCommand(
     `${program} inspect ${quote(name)}`,
     `container ${name}`,
@@ -88,53 +107,82 @@ function starterRefusal({ name, restart }: Container, { how, by }: Starter): Unk
   return null;
 }
 
-/**
- * The images of Confluent and of digitalwonderland write `zoo.cfg` and `myid` from these variables at each
- * start. The official image and Bitnami's write only missing files, but Bitnami's sets `peerType` again.
- */
-const writtenAgain = /^(ZOOKEEPER_(?:SERVERS|SERVER_ID|SERVER_\d+|ID)|ZOO_PEER_TYPE)=./;
+/** The images of Confluent and of digitalwonderland write `zoo.cfg` and `myid` from these variables at each start. */
+const writtenAgain = /^(ZOOKEEPER_(?:SERVERS|SERVER_ID|SERVER_\d+|ID))=./;
 
-/** Refuses an image that would undo a new server list at its next start. */
-function imageRefusal(name: string, environment: readonly string[]): UnknownService | null {
-  const variables = environment.flatMap((text) => writtenAgain.exec(text)?.[1] ?? []);
-  if (variables.length === 0) return null;
-  return unknownService(
-    `the image of the container ${name} writes its settings again at each start, from ${formatList(variables)}`,
-    `create the container without ${variables.length === 1 ? 'this variable' : 'these variables'}, with a command that starts ZooKeeper with a zoo.cfg of your own`,
-  );
-}
-
-/** Refuses a container whose three ports have other numbers on the host. `ports`: `2181/tcp=2181 …`. */
-function networkRefusal(name: string, network: string, ports: string): UnknownService | null {
-  const samePorts = ports.split(' ').filter((text) => /^(\d+)\/tcp=\1$/.test(text));
-  if (network === 'host' || samePorts.length >= 3) return null;
-  return unknownService(
-    `other hosts do not reach the container ${name} at its own ports`,
-    'create it on a host of its own, with network_mode: host or with its client port, quorum port and election port published under the same numbers',
-  );
-}
-
-/** Refuses a container with files that the host does not keep. `mounts`: `IN_CONTAINER=ON_HOST` each. */
-function mountRefusal(
+/** What an image would undo at its next start. */
+function imageLimits(
   name: string,
-  mounts: readonly string[],
-  { how, by }: Starter,
-  { configuration, data, dynamicName, text }: ServerProcess,
-): UnknownService | null {
-  const isCreatedAgain = how !== '';
+  { environment, configuration }: ServerProcess,
+  isMounted: boolean,
+): readonly ServiceLimit[] {
+  const named = (pattern: RegExp): readonly string[] =>
+    environment.flatMap((text) => pattern.exec(text)?.[1] ?? []);
+  const limit = (
+    variables: readonly string[],
+    prevents: ServiceLimit['prevents'],
+  ): readonly ServiceLimit[] => {
+    const reason = `the image of the container ${name} writes its settings again at each start, from ${formatList(variables)}`;
+    const remedy = `create the container without ${variables.length === 1 ? 'this variable' : 'these variables'}, with a command that starts ZooKeeper with a zoo.cfg of your own`;
+    return variables.length === 0 ? [] : [{ prevents, reason, remedy }];
+  };
+  // A single server in Confluent's image needs no other variable.
+  const ofSingle =
+    !isMounted && configuration.startsWith('/etc/kafka/') ? named(/^(ZOOKEEPER_CLIENT_PORT)=./) : [];
+  const ofList = named(writtenAgain);
+  return [
+    ...limit(ofList.length > 0 ? ofList : ofSingle, ['server-list', 'settings']),
+    // Bitnami's image writes only missing files, but sets `peerType` again.
+    ...limit(named(/^(ZOO_PEER_TYPE)=./), ['server-list']),
+  ];
+}
+
+/** For a container whose three ports have other numbers on the host. `ports`: `2181/tcp=2181 …`. */
+function networkLimits(name: string, network: string, ports: string): readonly ServiceLimit[] {
+  const samePorts = ports.split(' ').filter((text) => /^(\d+)\/tcp=\1$/.test(text));
+  if (network === 'host' || samePorts.length >= 3) return [];
+  return [
+    {
+      prevents: ['own-host'],
+      reason: `other hosts do not reach the container ${name} at its own ports`,
+      remedy:
+        'create it on a host of its own, with network_mode: host or with its client port, quorum port and election port published under the same numbers',
+    },
+  ];
+}
+
+function unitLimit(name: string, unit: string, configuration: string): ServiceLimit {
+  return {
+    prevents: ['server-list', 'settings'],
+    reason: `${configuration} is only in the container ${name}, and is lost when the unit ${unit} creates it again`,
+    remedy: 'mount a folder of the host there',
+  };
+}
+
+/** Null: the host does not keep this path of the container. `mounts`: `IN_CONTAINER=ON_HOST` each. */
+function pathOnHost(path: string, mounts: readonly string[], isCreatedAgain: boolean): string | null {
   const places = mounts.map((mount) => {
     const [inside = '', place = ''] = mount.split('=');
     return { inside, place };
   });
   // The longest mount wins, as in the container.
   places.sort((a, b) => b.inside.length - a.inside.length);
-  const onHost = (path: string): string | null => {
-    const mount = places.find(({ inside }) => `${path}/`.startsWith(`${inside}/`));
-    // A volume without a name belongs to one container: the next container gets an empty one.
-    if (mount === undefined || (isCreatedAgain && /\/volumes\/[0-9a-f]{64}\//.test(mount.place))) return null;
-    return mount.place + path.slice(mount.inside.length);
-  };
-  const kept = [data, settingsIn(text).get('dataLogDir') ?? data, ...(isCreatedAgain ? [configuration] : [])];
+  const mount = places.find(({ inside }) => `${path}/`.startsWith(`${inside}/`));
+  // A volume without a name belongs to one container: the next container gets an empty one.
+  if (mount === undefined || (isCreatedAgain && /\/volumes\/[0-9a-f]{64}\//.test(mount.place))) return null;
+  return mount.place + path.slice(mount.inside.length);
+}
+
+/** Refuses a container whose data or server list the scripts of a run would not find on the host. */
+function mountRefusal(
+  name: string,
+  mounts: readonly string[],
+  { how, by }: Starter,
+  { data, dynamicName, text }: ServerProcess,
+): UnknownService | null {
+  const isCreatedAgain = how !== '';
+  const onHost = (path: string): string | null => pathOnHost(path, mounts, isCreatedAgain);
+  const kept = [data, settingsIn(text).get('dataLogDir') ?? data];
   const lost = kept.find((path) => onHost(path) === null);
   if (lost !== undefined)
     return unknownService(

@@ -9,6 +9,10 @@ const official = {
   isContainer: true,
   container: 'docker|zk|always|host||/data=/var/lib/docker/volumes/4f9a/_data',
 };
+const limited = (prevents: readonly string[], words: string) => ({
+  kind: 'known',
+  limits: [{ prevents, reason: expect.stringContaining(words) as string }],
+});
 const unit = '0::/system.slice/zookeeper.service';
 /** A container with all files on the host, as `docker run --rm` in a unit creates it. */
 const ofUnit = {
@@ -137,7 +141,7 @@ test.each([
       isContainer: true,
       container: 'docker|zk|no|bridge|2181/tcp=12181 2888/tcp=2888 3888/tcp=3888 |/data=/srv/zk/data',
     },
-    { kind: 'unknown' },
+    limited(['own-host'], 'own ports'),
   ],
   [
     'Docker, without a volume for the data',
@@ -147,10 +151,16 @@ test.each([
   [
     'an image that writes its settings again at each start',
     { ...official, environment: ['ZOOKEEPER_SERVER_ID=1', 'ZOOKEEPER_SERVERS=zk1:2888:3888;zk2:2888:3888'] },
+    limited(['server-list', 'settings'], 'ZOOKEEPER_SERVER_ID and ZOOKEEPER_SERVERS'),
+  ],
+  [
+    'such an image with a single server',
     {
-      kind: 'unknown',
-      reason: expect.stringContaining('ZOOKEEPER_SERVER_ID and ZOOKEEPER_SERVERS') as string,
+      ...official,
+      configuration: '/etc/kafka/zookeeper.properties',
+      environment: ['ZOOKEEPER_CLIENT_PORT=2181'],
     },
+    limited(['server-list', 'settings'], 'ZOOKEEPER_CLIENT_PORT'),
   ],
   [
     'an image that writes only missing files',
@@ -171,7 +181,7 @@ test.each([
   [
     'such a unit, and zoo.cfg in the image',
     { ...ofUnit, container: 'docker|zk|no|host||/data=/srv/zk/data' },
-    { kind: 'unknown', reason: expect.stringContaining('the unit zk.service') as string },
+    limited(['server-list', 'settings'], 'the unit zk.service'),
   ],
   [
     'such a unit, and data in a volume without a name',
@@ -225,7 +235,8 @@ test.each([
   ['a program of its own', { arguments: ['java'] }, { kind: 'unknown' }],
 ])('finds what starts a server: %s', (_, changes, expected) => {
   const service = detectService(serverProcess(changes));
-  expect(service).toMatchObject(expected);
+  const { limits = [] } = commandsFor(service, '/zoo.cfg');
+  expect({ ...service, limits }).toMatchObject({ limits: [], ...expected });
   // Commands are templates: `${name}` in their shell would make the cluster file invalid.
   expect(commandsSchema.safeParse(commandsFor(service, '/zoo.cfg')).error).toBeUndefined();
 });

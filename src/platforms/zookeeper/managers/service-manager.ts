@@ -9,6 +9,11 @@ import type { ServerProcess } from '../../../servers/discover/server-process.js'
 /** The key `commands` of the cluster file. */
 export type ServiceCommands = z.infer<typeof commandsSchema>;
 
+export type ServiceLimit = NonNullable<ServiceCommands['limits']>[number];
+
+/** What a job can need of a service, besides a stop and a start. */
+export type ServiceNeed = ServiceLimit['prevents'][number];
+
 /** The six commands that every service has. */
 export function requiredCommands(commands: ServiceCommands): readonly string[] {
   const { start, stop, running, enable, disable, enabled } = commands;

@@ -11,6 +11,7 @@ import { ruleVerdicts } from '../../../servers/examine/rules.js';
 import { isSettingOn, hasProcess } from '../../../servers/read/read-server.js';
 import { type LastingCause, loggedCauses, lastingCauses } from '../../../servers/recovery/check-target.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { containerFindings } from '../containers/container-checks.js';
 import { newHostFindings, plainRules } from '../examine/examine-ensemble.js';
 import { ownerFaults } from '../examine/owner-checks.js';
 import { type PlainMember, readNewHost, readPlainMember } from '../examine/plain-member.js';
@@ -84,6 +85,7 @@ async function targetFindings(
     return [
       ...addressFindings(member, isSettingOn(member, 'quorumListenOnAllIPs')),
       ...rightFindings(member),
+      ...containerFindings(member),
     ];
   const ofKeys = await keyFileVerdict(hosts, member);
   const answers = { service: member.service, reading: { ...member, kind: 'known' } } as const;

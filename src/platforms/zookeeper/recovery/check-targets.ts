@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { unreadFinding, unreadRemedy } from '../../../engine/contract/verdict.js';
 import { defectFault } from '../../../engine/observe/member-problems.js';
-import { addressesIn } from '../../../model/ensemble.js';
+import { addressesIn, sameEnsemble } from '../../../model/ensemble.js';
 import { watchAnswers } from '../../../servers/examine/lost-answers.js';
 import { lacksSnapshot, checkClientPort, checkSpace } from '../../../servers/recovery/check-target.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
+import { serviceFaults } from '../containers/limits.js';
 import { networkFaults } from '../examine/check-network.js';
 import {
   accountOf,
@@ -50,16 +51,21 @@ async function targetProblems(hosts: ClusterHosts, subject: Targets): Promise<re
     startProblems(hosts, subject),
   ]);
   return [
-    ...all.flatMap(checkObservable),
+    ...all.flatMap((host) => checkService(host, subject)),
     ...targets.flatMap((target) => checkSpace(target, content)),
     ...problems.flat(),
   ];
 }
 
-function checkObservable(host: FoundHost): readonly HostProblem[] {
-  const { address, view } = host;
-  const { unknown } = view.commands;
-  return unknown === undefined ? checkClientPort(host) : [hostFault(address, unknown.reason, unknown.remedy)];
+function checkService(host: FoundHost, { servers, survivors }: Targets): readonly HostProblem[] {
+  // A container that a unit has deleted shows no list. Its start checks its variables.
+  const { ensemble, observers = [] } = host.server;
+  const keepsList =
+    survivors.includes(host) &&
+    (ensemble === null ||
+      (sameEnsemble(ensemble, servers.ensemble) && sameEnsemble(observers, servers.observers)));
+  const faults = serviceFaults(host.view, keepsList ? ['own-host'] : ['own-host', 'server-list']);
+  return faults.length > 0 ? faults : checkClientPort(host);
 }
 
 /** Programs, accounts, folders and ports, and the zoo.cfg that each server gets. */

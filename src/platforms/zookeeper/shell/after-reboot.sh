@@ -13,3 +13,5 @@ fi
 remove_marks
 write_file "$stamp_file" "$(printf %s "$stamp" | encode)"
 if alive; then say did "the boot has started the server, process $pid"; else start_server; fi
+await_entry_point
+rm -f "$kept_configuration"

@@ -4,7 +4,10 @@
 
 # say_owner KEY PATH: prints `user:group mode`. If the path does not exist, the value is empty.
 say_owner() {
-  say "$1" "$(stat -L -c '%U:%G %a' "$2" 2>/dev/null)"
+  owner=$(stat -L -c '%U:%G %a' "$2" 2>/dev/null)
+  # The user of a container needs no account on the host.
+  case $owner in *UNKNOWN*) owner=$(stat -L -c '%u:%g %a' "$2") ;; esac
+  say "$1" "$owner"
 }
 
 say_owner configurationFolder "$(dirname "$configuration")"

@@ -31,13 +31,13 @@ has_kind() {
 # It runs in a subshell, because it looks at other folders if the command has moved the data.
 # shellcheck disable=SC2030
 require_what_it_had() (
-  if [ -n "$container_name" ]; then
-    find_folders
-    # The start creates a container that the command has removed.
-    [ -n "$container_mounts" ] || exit 0
-  fi
-  # A container can write its zoo.cfg at its start.
-  if [ -z "$copy" ]; then
+  if [ -n "$copy" ]; then
+    # The command has started a new container, whose image has written another list.
+    if [ "$(list_keys <"$configuration")" != "$(decode "$zoo_cfg" | list_keys)" ] &&
+      read_next_container && ! decode "$zoo_cfg" | next_list_fits; then
+      fail container-started "$list_name"
+    fi
+  else
     [ -e "$configuration" ] || fail lost-configuration "$real_configuration"
     [ "$(list_keys <"$configuration")" = "$(decode "$zoo_cfg" | list_keys)" ] || fail changed-list "$(list_keys <"$configuration")"
     for key in dataDir dataLogDir; do
@@ -53,8 +53,13 @@ require_what_it_had() (
     has_kind "$kind" || fail lost-files "$kind"
   done
   read_id
-  # A standalone server needs no myid, and a container can write it at its start.
-  [ -n "$copy" ] || [ -z "$(list_keys <"$configuration")" ] || [ "$id" = "$(decode "$myid")" ] || fail lost-id "$data/myid"
+  # A container can write myid at its start, but from a variable with another id.
+  if [ -n "$copy" ] && [ -z "$id" ]; then
+    write_file "$data/myid" "$myid"
+    read_id
+  fi
+  # A standalone server needs no myid.
+  [ -z "$(list_keys <"$configuration")" ] || [ "$id" = "$(decode "$myid")" ] || fail lost-id "$data/myid"
 )
 
 # The server must keep the kinds of files that it had before the first attempt. Example: the command deletes
@@ -73,9 +78,13 @@ run_operator_command() {
     say did 'ran the command of --while-stopped'
   fi
   # The scripts of a package can start the server. It stops again, so that it reads all changes.
-  ! alive || stop_server
+  if alive; then
+    await_entry_point
+    stop_server
+  fi
+  [ -z "$container_name" ] || adopt_container "$save_as"
   require_what_it_had || exit
-  rm -f "$expected_file"
+  rm -f "$expected_file" "$data/${expected_file##*/}"
 }
 
 read_new_files

@@ -5,6 +5,7 @@
 . ../../../servers/read/shell/connections.sh
 . ../../../servers/change/shell/lock.sh
 . ../../../servers/change/shell/files.sh
+. ../containers/shell/start-container.sh
 
 : "${start_command?}"
 : "${stop_command?}"
@@ -73,6 +74,8 @@ enable_server() {
 }
 
 stop_server() {
+  # A full disk must not prevent the stop.
+  [ -z "$copy" ] || [ ! -s "$configuration" ] || keep_copy 2>/dev/null
   [ "$is_in_use" = no ] || close_at_end "$quorum_port" "$client_port"
   run_command stop "$stop_command"
   ! alive || fail still-running "$pid"
@@ -86,8 +89,11 @@ await_successor() {
 }
 
 start_server() {
+  prepare_container
   run_command start "$start_command"
   alive || fail not-running "$(server_log)"
+  await_entry_point
+  [ -z "$container_name" ] || rm -f "$kept_configuration"
   say did "started, process $pid"
 }
 

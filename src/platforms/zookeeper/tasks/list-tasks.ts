@@ -14,6 +14,16 @@ import type { Transport } from '../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { observeHost } from '../../../servers/read/observe-host.js';
 import { listOf } from '../../../servers/zoo-cfg/server-files.js';
+import type { TaskOutputs } from '../../../engine/contract/task-data.js';
+import type { NamedServer } from '../../../servers/zoo-cfg/named-list.js';
+import { containerValues } from '../containers/container-values.js';
+import { readNextContainer } from '../containers/next-container.js';
+import { hostView } from '../observe/host-view.js';
+
+interface ListOnHost {
+  readonly host: Address;
+  readonly servers: readonly NamedServer[];
+}
 
 /**
  * At the end of a run that changes the server list, compares the list in the files of all members. A
@@ -63,24 +73,23 @@ export function serverListTasks(
             ],
           },
         };
-      // The line of a server in its own file can have a wildcard address.
-      const lines = new Map(
-        lists.flatMap(({ host, servers }) =>
-          servers
-            .filter(({ address }) => address !== host || lists.length === 1)
-            .map(
-              ({ id, addresses: [{ host: name }], value, role }) =>
-                [id, { id, host: bracketed(name), value, role }] as const,
-            ),
-        ),
-      );
-      const serverList = [...lines.values()].sort((a, b) => a.id - b.id);
+      const serverList = commonLines(lists).map(({ id, addresses: [{ host }], value, role }) => ({
+        id,
+        host: bracketed(host),
+        value,
+        role,
+      }));
       const evidence = serverList.map(({ id, value }) => `server.${id}=${value}`);
       const withoutBoot = await newWithoutBoot({ cluster, transport, signal }, from, living);
+      const values = await valuesOfContainers({ cluster, transport, signal }, lists);
       return {
         kind: 'done',
         evidence,
-        outputs: { serverList, ...(withoutBoot.length > 0 ? { withoutBoot } : {}) },
+        outputs: {
+          serverList,
+          ...(values.length > 0 ? { containerValues: values } : {}),
+          ...(withoutBoot.length > 0 ? { withoutBoot } : {}),
+        },
       };
     },
     perform: () => Promise.resolve({ kind: 'done', evidence: [] }),
@@ -94,6 +103,30 @@ export function serverListTasks(
     },
     afterRun: () => (sameEnsemble(from, to) && sameEnsemble(observers.from, observers.to) ? [] : [task]),
   };
+}
+
+/** An observer, whose file is not among `lists`, gets the lines that the members have for each other. */
+async function valuesOfContainers(
+  hosts: ClusterHosts,
+  lists: readonly ListOnHost[],
+): Promise<NonNullable<TaskOutputs['containerValues']>> {
+  const common = commonLines(lists);
+  const values = common.map(async ({ address, id }) => {
+    const servers = lists.find(({ host }) => host === address)?.servers ?? common;
+    const view = hostView(hosts.cluster, address);
+    const next = view && (await readNextContainer(hosts, view));
+    if (next?.kind !== 'known' || next.variables === null) return [];
+    return [{ host: address, lines: containerValues(next.variables, servers, id) }];
+  });
+  return (await Promise.all(values)).flat();
+}
+
+/** The line of a server in its own file can have a wildcard address, so the line of another member counts. */
+function commonLines(lists: readonly ListOnHost[]): readonly NamedServer[] {
+  const lines = lists.flatMap(({ host, servers }) =>
+    servers.filter(({ address }) => address !== host || lists.length === 1),
+  );
+  return [...new Map(lines.map((line) => [line.id, line])).values()].sort((a, b) => a.id - b.id);
 }
 
 /** New members that do not start after a reboot. Empty if no other member does. */

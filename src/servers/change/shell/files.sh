@@ -8,6 +8,7 @@
 . ../../read/shell/host.sh
 . ./lock.sh
 . ./server-reads.sh
+. ./write-copy.sh
 
 : "${dynamic?}" # The path of dynamicConfigFile. Empty if the server list is in zoo.cfg.
 # How another member has its files, each as `user:group mode`. Empty if that is not known.

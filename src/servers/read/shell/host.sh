@@ -69,63 +69,69 @@ container_root() {
   printf %s "$root"
 }
 
-# Copies zoo.cfg out of the container, which can be stopped. If the container lacks the file, so does `copy`.
+# Copies zoo.cfg out of the container, which can be stopped, and sets `container_has_file`. If the container lacks
+# the file or does not exist, `copy` gets `kept_configuration`, or else nothing.
+# shellcheck disable=SC2034 # Other files use it.
 read_copy() {
+  container_has_file=yes
   [ -n "$copy" ] || return 0
   rm -f "$configuration"
   if root=$(container_root) && cp -a "$root$path_in_container" "$configuration" 2>/dev/null; then
     return 0
   fi
-  text=$("$container_program" cp -a "$container_name:$path_in_container" "$configuration" 2>&1) ||
-    case $text in
-      *'o such '* | *'ould not find'* | *'not be found'*) ;;
-      *) fail configuration "$text" ;;
-    esac
+  text=$("$container_program" cp -a "$container_name:$path_in_container" "$configuration" 2>&1) && return 0
+  case $text in
+    *'o such '* | *'ould not find'* | *'not be found'* | *'does not exist'* | *'marked for removal'*) ;;
+    *) fail configuration "$text" ;;
+  esac
+  container_has_file=no
+  # The server's account can write into its data folder, so a link there is not followed.
+  [ -L "$kept_configuration" ] || [ ! -r "$kept_configuration" ] ||
+    (umask 022; cat "$kept_configuration" >"$configuration")
 }
 
-# Copies the changed zoo.cfg back into the container.
-write_copy() {
-  [ -n "$copy" ] || return 0
-  "$container_program" cp -a "$configuration" "$container_name:$path_in_container" && sync
+# From here on, `configuration` is a copy of the container's file.
+use_copy() {
+  [ -n "$copy" ] || copy=$(mktemp -d) || fail write 'no temporary folder'
+  trap 'rm -rf "$copy"' EXIT
+  configuration=$copy$path_in_container
+  mkdir -p "$(dirname "$configuration")"
+  read_copy
 }
 
 data_in_container=$data
 log_in_container=$log
 
-# Sets `data` and `log` to the folders on the host. Call it again after the container was replaced.
+# Sets `data`, `log` and the paths of our own files to those on the host. Call it again after the container was replaced.
+# shellcheck disable=SC2034 # Other files use these paths.
 find_folders() {
-  if [ "$container_is_recreated" = no ]; then
-    format='{{.State.Pid}}{{range .Mounts}}{{println}}{{.Destination}}={{.Source}}{{end}}'
-    container_mounts=$("$container_program" inspect -f "$format" "$container_name" 2>/dev/null)
-    found_pid=${container_mounts%%[!0-9]*}
+  if [ -n "$container_name" ]; then
+    if [ "$container_is_recreated" = no ]; then
+      format='{{.State.Pid}}{{range .Mounts}}{{println}}{{.Destination}}={{.Source}}{{end}}'
+      container_mounts=$("$container_program" inspect -f "$format" "$container_name" 2>/dev/null)
+      found_pid=${container_mounts%%[!0-9]*}
+    fi
+    data=$(on_host "$data_in_container")
+    log=$(on_host "$log_in_container")
   fi
-  data=$(on_host "$data_in_container")
-  log=$(on_host "$log_in_container")
+  # Contains RUN/STAGE of the last install or restart on this disk. A wipe deletes it with the data.
+  stamp_file=$data/succession.stamp
+  # Contains RUN/STAGE and the boot id from before the last reboot that a run has requested.
+  reboot_file=$data/succession.reboot
+  # Contains the name of the process that ran when a script last changed zoo.cfg or myid. ZooKeeper reads these
+  # files only at its start, so that process works with older values than the disk shows.
+  outdated_file=$data/succession.outdated
+  # Contains a zoo.cfg that only the container has, from a stop to the next start. The container can be deleted meanwhile.
+  kept_configuration=$data/succession.container.cfg
 }
 
+find_folders
 # Scripts change a file in a mounted folder on the host, because there they can replace it atomically. The
 # official image has no volume for zoo.cfg, so they work on a copy of that file.
 if [ -n "$container_name" ]; then
-  find_folders
   path_in_container=$configuration
-  if ! configuration=$(on_host "$path_in_container"); then
-    copy=$(mktemp -d) || fail write 'no temporary folder'
-    trap 'rm -rf "$copy"' EXIT
-    configuration=$copy$path_in_container
-    mkdir -p "$(dirname "$configuration")"
-    read_copy
-  fi
+  configuration=$(on_host "$path_in_container") || use_copy
 fi
-
-# Contains RUN/STAGE of the last install or restart on this disk. A wipe deletes it with the data.
-# shellcheck disable=SC2034 # Other files use it.
-stamp_file=$data/succession.stamp
-# Contains RUN/STAGE and the boot id from before the last reboot that a run has requested.
-# shellcheck disable=SC2034 # Other files use it.
-reboot_file=$data/succession.reboot
-# Contains the name of the process that ran when a script last changed zoo.cfg or myid. ZooKeeper reads these
-# files only at its start, so that process works with older values than the disk shows.
-outdated_file=$data/succession.outdated
 
 # Sets `id` to the first line of myid, without a carriage return. Without the file, `id` is empty.
 read_id() {

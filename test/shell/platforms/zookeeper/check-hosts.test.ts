@@ -201,6 +201,23 @@ describe('a fault before the first change', () => {
     expect(faults[0]).toMatchObject({ seen: unknown.reason, remedy: unknown.remedy });
   });
 
+  test.each([
+    ['a restart', { kind: 'restart', members: [], work: {} }, false],
+    ['a rebuild', edits({ rebuild: ['10.0.0.2'] }), false],
+    ['a new setting', { kind: 'restart', members: [], work: { settings: { snapCount: '9' } } }, true],
+    ['a removal', edits({ remove: ['10.0.0.2'] }), true],
+  ] as const)('each start writes zoo.cfg, and the job is %s', async (_, change, isRefused) => {
+    const limits = [{ prevents: ['server-list', 'settings'], reason: 'written', remedy: '' }] as const;
+    const { cluster } = setUp({ commands: { limits } });
+    const current = [...cluster.ensemble, { id: 3, address: newMember }];
+    const plan = planFrom({ ...zookeeperRequest, current, change, leader: '10.0.0.1' });
+    const { problems } = await zookeeperPlatform(cluster, localTransport()).examine(
+      { depth: 'hosts', members: [], plan },
+      never,
+    );
+    expect(problems.some(({ seen }) => seen === 'written')).toBe(isRefused);
+  });
+
   test('sudo does not allow a service command', async () => {
     const { cluster, home } = setUp({
       commands: { stop: 'sudo service zookeeper stop', start: 'sudo true' },

@@ -16,6 +16,7 @@ import { peerCheck } from '../../../../../src/servers/examine/peer-ports.js';
 import { ruleVerdicts } from '../../../../../src/servers/examine/rules.js';
 import { parseSocketAddress } from '../../../../../src/servers/host/socket-address.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { readNextContainer } from '../../../../../src/platforms/zookeeper/containers/next-container.js';
 import { withContainerNames } from '../../../../../src/platforms/zookeeper/discover/container-name.js';
 import { memberOn } from '../../../../../src/servers/discover/found-member.js';
 import { readServers } from '../../../../../src/servers/discover/read-servers.js';
@@ -437,6 +438,24 @@ export const zookeeperParsers: readonly Parser[] = [
     files: inZookeeper('discover/container-name'),
     seeds: [linesOf('container=zk4 zookeeper:3.8', 'container=web nginx')],
     parse: (text) => withContainerNames(hostsWith(text), ['a']),
+  },
+  {
+    name: 'the next container of a server',
+    files: inZookeeper('containers/next-container'),
+    seeds: [
+      linesOf(
+        'unnamed=/d',
+        'style=bitnami',
+        'writesList=new-container',
+        'listName=ZOO_SERVERS',
+        'list=a:1:2,b:1:2',
+        'idName=ZOO_SERVER_ID',
+        'id=1',
+        'listFits=no',
+        'network=host',
+      ),
+    ],
+    parse: (text) => readNextContainer(hostsWith(text), host),
   },
   {
     name: 'stopped containers of a host',
