@@ -18,6 +18,7 @@ import {
   pairwise,
 } from '../../support/existing-ensembles/combinations.js';
 import { commitToCompose } from '../../support/existing-ensembles/containers.js';
+import { composePlugin } from '../../support/existing-ensembles/engines.js';
 import { debianPackages } from '../../support/existing-ensembles/debian-packages.js';
 import {
   awaitServing,
@@ -93,6 +94,7 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
       masters,
       shared: [
         await debianPackages([...packages]),
+        await composePlugin(),
         ...[...jars.values()].map(({ here, there }) => ({ here, there })),
       ],
     };
@@ -172,10 +174,13 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
         'disabled\nactive\n',
       );
     if (combination.manager !== 'docker-compose') return;
-    const line = serverListValues(report.tasks).find(({ tool }) => tool === 'Docker Compose')?.text ?? '';
     for (const host of [first, third, fresh]) {
-      await lab.on(host, commitToCompose(line));
-      await startMembers(lab, [host], combination);
+      const values = serverListValues(report.tasks).filter(
+        ({ tool }) => tool === `Docker Compose on ${host}`,
+      );
+      expect(values).toHaveLength(2);
+      await lab.on(host, commitToCompose(values.map(({ text }) => text)));
+      await awaitServing(lab, [host], combination);
     }
     // The last container can have been the leader.
     await awaitServing(lab, [first, third, fresh], combination);

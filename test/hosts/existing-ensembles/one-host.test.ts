@@ -217,7 +217,7 @@ until /usr/share/zookeeper/bin/zkServer.sh status zoo3.cfg | grep -q ^Mode; do s
     );
   });
 
-  test('an ensemble in containers of one machine is described and observed there, but not changed', async () => {
+  test('an ensemble in containers of one machine is described, observed and restarted there, but not changed', async () => {
     await on('install -d /etc/zookeeper/conf; echo "<configuration/>" >/etc/zookeeper/conf/logback.xml');
     const { classPath } = await jarsOf('3.8');
     await on(ensembleOnOneMachine({ classPath, javaOptions: '-Xmx128m' }));
@@ -230,5 +230,6 @@ until ${cli} init localhost; do n=$((n + 1)); [ $n -lt 60 ] || exit 1; rm -f suc
       expect(await on(`${cli} plan ${change} 2>&1 || true`)).toMatch(
         /the cluster is not ready[^]*do not reach the container zoo2/,
       );
+    await on(`${cli} apply --restart zoo2 --yes`);
   });
 });

@@ -1,4 +1,4 @@
-// A container is created again during a restart, with the variables from the time when it was the only server.
+// A container is created again during a restart, with an entry point that ignores ZOO_SERVERS. No check can foresee that.
 // @module-tag sweep
 
 import { mkdtempSync } from 'node:fs';
@@ -14,7 +14,7 @@ const [first, ...others] = ['10.77.8.21', '10.77.8.22', '10.77.8.23'] as const;
 const hosts = [first, ...others];
 
 /** Like Compose, it keeps the volumes. */
-const recreate = `docker rename zookeeper former && sed -e '/^docker rm/d' -e 's/--name zookeeper/& --volumes-from former/' -e 's/ZOO_SERVERS=".*"/ZOO_SERVERS=server.1=localhost:2888:3888/' /srv/create.sh | sh && docker rm former`;
+const recreate = `sed -e '/^docker volume/d' /srv/create.sh | sh && docker cp zookeeper:/docker-entrypoint.sh /srv && sed -i '2i ZOO_SERVERS=server.1=localhost:2888:3888' /srv/docker-entrypoint.sh && docker cp /srv/docker-entrypoint.sh zookeeper:/`;
 
 test.skipIf(whyNoHosts() !== null)(
   'the run stops its server, and the printed commands repair it',

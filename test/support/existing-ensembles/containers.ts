@@ -3,6 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { stringify } from 'yaml';
 import { quote } from '../../../src/remote/quote.js';
+import { allowDocker, allowPodman, containerNetwork, podmanPackages, writableNetwork } from './engines.js';
+import { buildImage, images } from './images.js';
 import {
   configurationPath,
   dataFolder,
@@ -20,11 +22,12 @@ function composeFile(): string {
   return /```yaml\n([^]*?)```/.exec(page)?.[1] ?? '';
 }
 
-/** Writes the printed line with `ZOO_SERVERS` into the Compose file of a host, and creates the container again. */
-export function commitToCompose(line: string): string {
+/** Writes these lines into the Compose file of a host. The new container has no volume for `/conf`, so it needs them. */
+export function commitToCompose(lines: readonly string[]): string {
+  const edits = lines.map((line) => `s/${line.split(':')[0]}: .*/${line}/`);
   return `cd ${composeFolder}
-sed -i ${quote(`s/ZOO_SERVERS: .*/${line}/`)} docker-compose.yml
-docker-compose up -d`;
+sed -i ${quote([...edits, '/- conf:/d'].join('\n'))} docker-compose.yml
+docker compose up -d`;
 }
 
 /** What containers have of the host. */
@@ -42,48 +45,9 @@ const command = ({ classPath, javaOptions }: ServerCommand): readonly string[] =
   mainClass,
   '/conf/zoo.cfg',
 ];
-const writableGroups = `for groups in /sys/fs/cgroup/*/; do mount -o remount,bind,rw "$groups"; done`;
 
-/**
- * systemd-nspawn mounts the control groups read-only, and forbids new keyrings. The wrapper is before the real runc in
- * `PATH`.
- */
-const allowDocker = `${writableGroups}
-cat >/usr/local/sbin/runc <<'END'
-#!/bin/sh
-for argument; do
-  shift
-  set -- "$@" "$argument"
-  [ "$argument" != create ] || set -- "$@" --no-new-keyring
-done
-exec /usr/sbin/runc "$@"
-END
-chmod +x /usr/local/sbin/runc
-`;
-
-/**
- * An image like the official one: volumes for the data and the logs, none for `/conf`, and an entry point that writes `zoo.cfg` and
- * `myid` from variables if they are missing.
- */
 const officialImage = `${allowDocker}
-mkdir -p /srv/image/conf
-cat >/srv/image/docker-entrypoint.sh <<'END'
-#!/bin/sh
-set -e
-if [ "$(id -u)" = 0 ]; then
-  chown -R 1000 /data /datalog
-  exec setpriv --reuid 1000 --regid 1000 --clear-groups "$0" "$@"
-fi
-[ -f /conf/zoo.cfg ] || printf '%s\\n' dataDir=/data dataLogDir=/datalog \\
-  tickTime=500 initLimit=20 syncLimit=10 $ZOO_SERVERS $ZOO_CFG_EXTRA >/conf/zoo.cfg
-[ -f /data/myid ] || echo "\${ZOO_MY_ID:-1}" >/data/myid
-exec "$@"
-END
-chmod +x /srv/image/docker-entrypoint.sh
-cp /etc/zookeeper/conf/logback.xml /srv/image/conf
-chown -R 1000 /srv/image/conf
-docker image inspect zookeeper:3.9 >/dev/null 2>&1 || tar -c -C / bin lib lib64 -C /srv/image docker-entrypoint.sh conf |
-  docker import --change 'ENTRYPOINT ["/docker-entrypoint.sh"]' --change 'VOLUME ["/data", "/datalog"]' - zookeeper:3.9`;
+${buildImage('docker', images.official, 'zookeeper:3.9')}`;
 
 const quoted = (server: ServerCommand): string =>
   command(server)
@@ -98,7 +62,8 @@ const official = (network: string, prepare = ''): Service => ({
 ${prepare}
 cat >/srv/create.sh <<'END'
 docker rm --force --volumes zookeeper 2>/dev/null || true
-docker create --name zookeeper ${network} --restart unless-stopped ${mounted(programs)} \\
+docker volume rm --force data datalog
+docker create --name zookeeper ${network} --restart unless-stopped ${mounted([...programs, 'data:/data', 'datalog:/datalog'])} \\
   --env ZOO_MY_ID="$(cat ${dataFolder}/myid)" \\
   --env ZOO_SERVERS="$(grep ^server ${configurationPath} | tr '\\n' ' ')" \\
   --env ZOO_CFG_EXTRA="$(grep -vE '^(server|dataDir|tickTime|initLimit|syncLimit)' ${configurationPath} | tr '\\n' ' ')" \\
@@ -109,18 +74,9 @@ sh /srv/create.sh`,
   stop: 'docker stop zookeeper 2>/dev/null || true',
 });
 
-/** Docker writes no rules for the firewall in the lab. So the hosts have routes to the containers of each other. */
-const containerNetwork = `mount -o remount,bind,rw /proc/sys
-echo 1 >/proc/sys/net/ipv4/ip_forward
-own=$(hostname -I | tr ' ' '\\n' | sed -n 's/^10\\.77\\.0\\.//p' | head -n 1)
-docker network inspect ensemble >/dev/null 2>&1 || docker network create --subnet "172.30.$own.0/24" ensemble
-for other in $(seq 11 44); do
-  [ "$other" = "$own" ] || ip route replace "172.30.$other.0/24" via "10.77.0.$other"
-done`;
-
 /** Three containers on one machine, in a network that only this machine reaches, as on the page of the official image. */
 export const ensembleOnOneMachine = (server: ServerCommand): string => `${officialImage}
-mount -o remount,bind,rw /proc/sys
+${writableNetwork}
 docker network create --subnet 172.30.11.0/24 ensemble
 names='--add-host zoo1:172.30.11.11 --add-host zoo2:172.30.11.12 --add-host zoo3:172.30.11.13'
 for id in 1 2 3; do
@@ -157,29 +113,8 @@ systemctl daemon-reload`,
     stop: 'systemctl disable --quiet --now zookeeper 2>/dev/null || true',
   },
   podman: {
-    packages: [
-      'podman',
-      'conmon',
-      'golang-github-containers-common',
-      'golang-github-containers-image',
-      'libassuan0',
-      'libgpgme11',
-      'libsubid4',
-    ],
-    define: (server) => `${writableGroups}
-cat >/etc/containers/containers.conf <<'END'
-[containers]
-keyring = false
-[engine]
-cgroup_manager = "cgroupfs"
-runtime = "runc"
-END
-cat >/etc/containers/storage.conf <<'END'
-[storage]
-driver = "vfs"
-runroot = "/run/containers/storage"
-graphroot = "/var/lib/containers/storage"
-END
+    packages: podmanPackages,
+    define: (server) => `${allowPodman}
 podman image exists zookeeper || tar -C / -c bin lib lib64 | podman import - zookeeper
 podman rm --force zookeeper 2>/dev/null || true
 podman create --name zookeeper --network host --restart unless-stopped --user "$(id -u zookeeper)" \\
@@ -189,29 +124,6 @@ podman create --name zookeeper --network host --restart unless-stopped --user "$
     stop: 'podman stop zookeeper 2>/dev/null || true',
   },
   'docker-compose': {
-    packages: [
-      'docker-compose',
-      'python3-attr',
-      'python3-certifi',
-      'python3-chardet',
-      'python3-charset-normalizer',
-      'python3-distro',
-      'python3-distutils',
-      'python3-docker',
-      'python3-dockerpty',
-      'python3-docopt',
-      'python3-dotenv',
-      'python3-idna',
-      'python3-jsonschema',
-      'python3-lib2to3',
-      'python3-pkg-resources',
-      'python3-pyrsistent',
-      'python3-requests',
-      'python3-six',
-      'python3-texttable',
-      'python3-urllib3',
-      'python3-websocket',
-    ],
     define: (server) => `${officialImage}
 mkdir -p ${composeFolder}
 cat >${composeFolder}/docker-compose.yml <<'END'
@@ -219,12 +131,12 @@ ${composeFile()}END
 cat >${composeFolder}/docker-compose.override.yml <<'END'
 ${stringify({ services: { zookeeper: { volumes: programs, command: command(server) } } })}END
 docker rm --force --volumes zookeeper 2>/dev/null || true
-cd ${composeFolder} && docker-compose up --no-start`,
+cd ${composeFolder} && docker compose up --no-start`,
     // The ids and addresses of this ensemble, instead of those on the page.
     start: `cd ${composeFolder}
 sed -i "s/ZOO_MY_ID: .*/ZOO_MY_ID: $(cat ${dataFolder}/myid)/
 $(sed -n 's/^server\\.\\([0-9]*\\)=\\([^:]*\\):.*/s=zk\\1:=\\2:=/p' ${configurationPath})" docker-compose.yml
-docker-compose up -d`,
-    stop: `cd ${composeFolder} 2>/dev/null && docker-compose stop || true`,
+docker compose up -d`,
+    stop: `cd ${composeFolder} 2>/dev/null && docker compose stop || true`,
   },
 } satisfies Readonly<Record<string, Service>>;

@@ -15,7 +15,7 @@ import { type ServiceManager, services } from './service-managers.js';
 const smallServer = ['-Xmx128m', ...quickJava].join(' ');
 
 /** Without it, servers from 3.9 on log every detail. */
-const logging = `<configuration>
+export const logging = `<configuration>
   <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%m%n</pattern></encoder></appender>
   <root level="WARN"><appender-ref ref="CONSOLE" /></root>
 </configuration>

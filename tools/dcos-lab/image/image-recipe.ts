@@ -53,7 +53,7 @@ const masked = [
   'systemd-udevd.service',
 ];
 
-/** Enough for `docker ps`. The lab runs no Docker containers. */
+/** Docker changes neither the firewall nor the routes of a host. */
 const dockerOptions = '--iptables=false --ip-forward=false --bridge=none --storage-driver=vfs';
 
 export const faketimeLibrary = '/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1';

@@ -1,7 +1,7 @@
-// Each machine has its own control group, in each hierarchy that systemd uses.
+// Each machine has its own control group, in each hierarchy that systemd or a container engine needs.
 
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, rmdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Address } from '../../../src/model/ensemble.js';
 
@@ -11,7 +11,15 @@ const mount = '/sys/fs/cgroup';
 function labGroups(directory: string): readonly string[] {
   const lab = `succession-lab-${createHash('sha256').update(directory).digest('hex').slice(0, 12)}`;
   const mixed = ['systemd', 'unified'].filter((name) => existsSync(join(mount, name)));
-  return (mixed.length > 0 ? mixed : ['']).map((name) => join(mount, name, lab));
+  return [...(mixed.length > 0 ? mixed : ['']), ...engineGroups()].map((name) => join(mount, name, lab));
+}
+
+/** With version 1, runc also needs these two. The lab stays below the groups of this process, which can have limits. */
+function engineGroups(): readonly string[] {
+  const own = readFileSync('/proc/self/cgroup', 'utf8').matchAll(/^\d+:(devices|freezer):(.*)$/gm);
+  return [...own]
+    .map(([, name = '', path = '']) => join(name, path))
+    .filter((path) => existsSync(join(mount, path)));
 }
 
 /** They can be missing. Two containers in one group would mix up their processes. */
