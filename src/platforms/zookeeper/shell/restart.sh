@@ -84,6 +84,8 @@ run_operator_command() {
   fi
   [ -z "$container_name" ] || adopt_container "$save_as"
   require_what_it_had || exit
+  # Before the stamp: if the operator must create the container again, the next attempt checks its volumes too.
+  prepare_container
   rm -f "$expected_file" "$data/${expected_file##*/}"
 }
 
