@@ -124,6 +124,7 @@ export async function containerEnsemble(setUp: ContainerSetUp) {
 
   return {
     lab,
+    by,
     program,
     stop,
     cli,

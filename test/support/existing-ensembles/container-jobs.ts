@@ -50,6 +50,11 @@ async function expectHeap(zk: ContainerEnsemble, some: readonly string[]): Promi
 const jobs = {
   /** The operator forgets the printed values at first. */
   grow: async (zk) => {
+    if (zk.by === 'Compose with published ports') {
+      const line = 'quorumListenOnAllIPs=true';
+      expect(await ends(zk, 5, 'plan', '--add', second, '--add', third)).toContain(line);
+      await zk.lab.on(first, `docker exec zookeeper sh -c 'echo ${line} >>/conf/zoo.cfg'`);
+    }
     const output = await apply(zk, '--add', second, '--add', third);
     expect(await hostsWith(zk, 'container-variables')).toEqual(new Set(members));
     await apply(zk, '--restart', first, '--while-stopped', recreate);

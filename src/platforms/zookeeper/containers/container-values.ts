@@ -1,5 +1,6 @@
 // The values that give the next container of a member its present id and server list. Pure.
 
+import { isIPv4 } from 'node:net';
 import { isWildcard, type NamedServer } from '../../../servers/zoo-cfg/named-list.js';
 import type { ImageVariables } from './next-container.js';
 
@@ -27,7 +28,7 @@ export function containerValues(
 /** In a network of its own, a container can't listen at the address of its host. A name that it has now can be its own. */
 function needsWildcard({ list, network }: ImageVariables, { addresses: [{ host }] }: NamedServer): boolean {
   const has = (name: string): boolean => list.split(/[\s,;=]/).some((entry) => entry.startsWith(`${name}:`));
-  return !isWildcard(host) && (has('0.0.0.0') || (network !== 'host' && !has(host)));
+  return !isWildcard(host) && (has('0.0.0.0') || (network !== 'host' && (isIPv4(host) || !has(host))));
 }
 
 function listText(
