@@ -80,8 +80,8 @@ async function whyNotHeld({ hosts, address, context }: PodWork): Promise<string 
 
 /** The second pod ends first: a script that an earlier process has left in it must not run beside the server. */
 export async function releasePod(work: PodWork, pod: Pod): Promise<Unfinished | null> {
-  const hasEnded = pod.metadata.deletionTimestamp !== undefined;
-  const obstacle = (await removeSecondPod(work)) ?? (hasEnded ? await claimObstacle(work, pod) : null);
+  const hasPodEnded = pod.metadata.deletionTimestamp !== undefined;
+  const obstacle = (await removeSecondPod(work)) ?? (hasPodEnded ? await claimObstacle(work, pod) : null);
   if (obstacle !== null) return obstacle;
   const answer = await removeHold(work.api, pod);
   return answer.kind === 'failed' ? afterFailure(answer) : null;

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import type { Pod, PodContainer } from '../api/objects.js';
-import { hasEnded } from '../observe/pod-state.js';
+import { hasPodEnded } from '../observe/pod-state.js';
 
 /** By the names in a quota, such as `limits.memory`. In thousandths, so that sums are exact. */
 export type Amounts = Readonly<Record<string, number>>;
@@ -99,7 +99,7 @@ function prefixed(prefix: string, all: Readonly<Record<string, string>> = {}): R
 
 export function usageOfPod(pod: Pod | undefined): Amounts {
   if (pod === undefined) return {};
-  return hasEnded(pod)
+  return hasPodEnded(pod)
     ? amountsOf({ [podObjects]: '1' })
     : demandOf(pod.spec.containers, pod.spec.initContainers);
 }

@@ -43,7 +43,7 @@ export function podState(view: SetView, address: Address, container: string): Po
   if (pod === undefined)
     return { kind: 'absent', reason: `the pod does not exist${whyAbsent(view, address)}` };
   const { metadata, spec, status } = pod;
-  const isOver = hasEnded(pod);
+  const isOver = hasPodEnded(pod);
   const node = `its node ${spec.nodeName ?? ''}`;
   if (isUnreported(pod, isOver))
     return { kind: 'unreported', reason: `${node} is not Ready, so its server can still run` };
@@ -142,7 +142,7 @@ export function awaitedBefore({ set, pods }: SetView, address: Address): readonl
   );
 }
 
-export function hasEnded({ status }: Pod): boolean {
+export function hasPodEnded({ status }: Pod): boolean {
   return status.phase === 'Failed' || status.phase === 'Succeeded';
 }
 
