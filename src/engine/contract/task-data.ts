@@ -77,7 +77,7 @@ export const taskOutputsSchema = z.object({
     )
     .readonly()
     .optional(),
-  /** For each server in a container: lines such as `ZOO_MY_ID: "1"`, which give its next container the new server list. */
+  /** For each server in a container: lines such as `ZOO_MY_ID: "1"`, which give its next container the new server list. No lines: they are not known. */
   containerValues: z
     .array(z.object({ host: address, lines: z.array(z.string()).readonly() }))
     .readonly()

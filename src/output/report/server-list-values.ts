@@ -32,6 +32,8 @@ export function serverListValues(tasks: FinishedTasks): readonly ListValue[] {
   return [{ tool: 'Ansible', text: `zookeeper_servers: [${hosts.join(', ')}]` }, ...composeValues(tasks)];
 }
 
+const notKnown = '# not known: check this container with `succession status`';
+
 /** Without containers of a known image, the value has the form of the official one. */
 function composeValues(tasks: FinishedTasks): readonly ListValue[] {
   const values = tasks.findLast(({ outputs }) => outputs.serverList !== undefined)?.outputs.containerValues;
@@ -40,7 +42,7 @@ function composeValues(tasks: FinishedTasks): readonly ListValue[] {
       { tool: 'Docker Compose', text: `ZOO_SERVERS: ${JSON.stringify(serverListLines(tasks).join(' '))}` },
     ];
   return values.flatMap(({ host, lines }) =>
-    lines.map((text) => ({ tool: `Docker Compose on ${host}`, text })),
+    (lines.length > 0 ? lines : [notKnown]).map((text) => ({ tool: `Docker Compose on ${host}`, text })),
   );
 }
 

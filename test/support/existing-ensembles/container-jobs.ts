@@ -84,6 +84,11 @@ const jobs = {
     for (const host of members) await zk.lab.on(host, zk.stop);
     await zk.onEach([first, second], emptyDisk);
     await ends(zk, 0, 'recover', '--confirm', 'zk');
+    const policies = await zk.onEach(
+      members,
+      `${zk.program} inspect -f '{{.HostConfig.RestartPolicy.Name}}' zookeeper`,
+    );
+    expect(policies).toEqual(members.map(() => 'always\n'));
   },
   replace: async (zk) => {
     const output = await apply(zk, '--replace', `${second}=${spare}`);

@@ -115,6 +115,7 @@ async function valuesOfContainers(
     const servers = lists.find(({ host }) => host === address)?.servers ?? common;
     const view = hostView(hosts.cluster, address);
     const next = view && (await readNextContainer(hosts, view));
+    if (next?.kind === 'unknown') return [{ host: address, lines: [] }];
     if (next?.kind !== 'known' || next.variables === null) return [];
     return [{ host: address, lines: containerValues(next.variables, servers, id) }];
   });

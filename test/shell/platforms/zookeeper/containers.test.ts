@@ -141,6 +141,7 @@ test.each([
   [confluent, 'ZOOKEEPER_SERVERS=127.0.0.1:2:3;gone:2:3', ':', 'ZOOKEEPER_SERVERS'],
   [confluent, 'ZOOKEEPER_SERVER_ID=2', ':', 'ZOOKEEPER_SERVER_ID'],
   [official, 'ZOO_MY_ID=1', 'echo server.1=localhost:2:3 >conf/zoo.cfg; cp pid run', 'ZOO_SERVERS'],
+  [official, rightList, 'rm variables', 'docker inspect'],
   [official, rightList, 'mkdir empty; printf "\\n/data=%s" "$PWD/empty" >mounts', 'has no data'],
 ])('%s with %s stays stopped', async (configuration, variable, command, words) => {
   const { recreate, at } = member(configuration, [variable]);

@@ -26,9 +26,14 @@ variable() {
 #   writes_list             each-start, new-container, or never if a mount has zoo.cfg
 read_next_container() {
   [ -n "$container_name" ] || return 1
+  variables=$("$container_program" container inspect -f '{{range .Config.Env}}{{printf "%q\n" .}}{{end}}' "$container_name" 2>&1) ||
+    # A container can be absent. And with a unit and a mounted zoo.cfg, our account needs no access to the engine.
+    case $container_is_recreated:$copy:$variables in
+      *'o such container'* | *'o such object'* | yes::*) variables= ;;
+      *) fail "$container_program inspect" "$variables" ;;
+    esac
   variables=$({
-    "$container_program" container inspect -f '{{range .Config.Env}}{{printf "%q\n" .}}{{end}}' "$container_name" |
-      sed 's/^"//; s/"$//; s/\\[nt]/ /g'
+    printf '%s\n' "$variables" | sed 's/^"//; s/"$//; s/\\[nt]/ /g'
     [ -z "$container_unit" ] || unit_variables
   } 2>/dev/null </dev/null)
   [ -n "$variables" ] || return 1
