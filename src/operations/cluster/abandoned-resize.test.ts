@@ -72,6 +72,14 @@ test.each([
   expect(next.filter(({ command }) => /--replicas [35]/.test(command))).toHaveLength(isOffered ? 0 : 2);
 });
 
+test('a pod that the leader lists, and that the chart has taken away, does not hide the commands', () => {
+  const status = clusterStatus('zk', list(4), snapshot, null, null);
+  const members = status.members.map((member, n) => ({ ...member, id: n + 1 }));
+  expect(commandsAfterStatus({ ...status, members }, 'kubernetes', '').map(({ command }) => command)).toEqual(
+    ['succession apply --replicas 5', 'succession apply --replicas 3'],
+  );
+});
+
 test('the finding about the size leads to the steps of the manual', () => {
   const [obstacle] = setObstacles(storedSet(), viewOf(setObject({ replicas: 4 })));
   expect(obstacle?.remedy).toContain('kubernetes.md#without-the-run');

@@ -207,8 +207,8 @@ export function noChangeError(
 export function requestedChange(request: ChangeRequest): Change {
   if (request.keepPods === true && !namesRestart(request))
     throw badInput(
-      '--keep-pods needs --restart.',
-      '  Add --restart for all pods, or --restart POD. Each other change needs new pods.',
+      '--keep-pods works only with --restart.',
+      '  Each other change needs new pods, so leave it out there.',
     );
   if (request.replicas !== undefined) {
     checkAlone('--replicas', { ...request, replicas: undefined });

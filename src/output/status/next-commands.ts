@@ -97,7 +97,9 @@ function repairCommands(
 /** The first pod of a growth from one member serves alone, while the others wait for it. */
 function resizeSeen({ members, lists = [] }: ClusterStatus): Resize | null {
   if (!members.some(({ mode }) => mode === 'leader' || mode === 'standalone')) return null;
-  const present = members.flatMap(({ id, address }) => (id === null ? [] : [{ id, address }]));
+  const present = members.flatMap(({ id, address, running }) =>
+    id === null || running === false ? [] : [{ id, address }],
+  );
   return halfDoneResize(
     lists.map(({ list }) => list),
     present,

@@ -104,7 +104,7 @@ export async function diskFate(site: DiskSite, step: DiskInStep, rules: DiskRule
     return { kind: 'contained', name: keeping.name };
   const doubt =
     answer.kind === 'contained'
-      ? notContained('unknown', 'it has served other data than the other members')
+      ? notContained('unknown', 'the run can’t rule out that it has served other data than the other members')
       : answer;
   const kept = keptDiskOf(site, disk, keeping, doubt);
   const hasConsent = rules.givenUp.includes(owner.address) || wasGivenUp(disk, doubt);

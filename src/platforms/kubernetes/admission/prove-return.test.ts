@@ -93,6 +93,12 @@ test.each([
     { create: fails('Forbidden', 'must specify limits.memory') },
     /^fault.*limits.memory/,
   ],
+  [
+    'restart',
+    'that demand, and no dry run',
+    { quotas: quota('limits.memory', '9Gi', '0'), create: noRight },
+    /^fault.*demands limits.memory/m,
+  ],
   ['restart', 'the Role of 0.3.0', { quotas: forbidden, create: noRight }, notProved],
   ['restart', 'no answer to the dry run', { create: silent }, /^fault.*commandTimeout/],
   ['growth', 'room for one pod', { quotas: quota('pods', '4') }, /^fault.*pods=5/],

@@ -45,6 +45,7 @@ import {
   quotaListSchema,
   totalOf,
   usageOfPod,
+  unnamedIn,
 } from './quota.js';
 
 export interface PodChanges {
@@ -83,6 +84,7 @@ export async function proveReturn(
     ...refusals(next, 'its next pod', nextPodRemedy),
     ...refusals(seconds.flat(), 'a second pod on its claim', secondPodRemedy),
     ...untriedHints(next),
+    ...(quotas.kind === 'answered' ? unnamedFaults(view, quotas.value.items, next) : []),
     ...quotaProblems(api, quotas, next, 'a new pod'),
     ...seconds.flatMap((trials) => quotaProblems(api, quotas, trials, 'a second pod')),
   ];
@@ -184,6 +186,26 @@ function untriedHints(trials: readonly Trial[]): readonly HostProblem[] {
       'check that no quota or admission policy is newer than the present pods',
     ),
   ];
+}
+
+/** What the list of quotas shows without a dry run. The present pods show the defaults of a LimitRange. */
+function unnamedFaults(
+  { set, pods }: SetView,
+  quotas: readonly Quota[],
+  trials: readonly Trial[],
+): readonly HostProblem[] {
+  const untried = trials.filter(({ kind }) => kind === 'untried').map(({ address }) => address);
+  return quotas.flatMap((quota) => {
+    const lacking = unnamedIn(quota, set.spec.template.spec).filter((resource) =>
+      [...pods.values()].every(({ spec }) => unnamedIn(quota, spec).includes(resource)),
+    );
+    if (quota.hasScopes || lacking.length === 0 || untried.length === 0) return [];
+    return hostFault(
+      formatList(untried),
+      `the quota ${quota.name} demands ${formatList(lacking)} of each container, so it would refuse a new pod`,
+      'set that in the chart, with OnDelete. If a new LimitRange sets it, use an account that may create pods, so that a dry run can prove that',
+    );
+  });
 }
 
 function quotaProblems(

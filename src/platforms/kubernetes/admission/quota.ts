@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
-import type { Pod, PodContainer } from '../api/objects.js';
+import type { Pod, PodContainer, PodSpec } from '../api/objects.js';
 import { hasPodEnded } from '../observe/pod-state.js';
 
 /** By the names in a quota, such as `limits.memory`. In thousandths, so that sums are exact. */
@@ -95,6 +95,16 @@ function ofContainer({ resources: { requests, limits } = {} }: Consumer): Amount
 
 function prefixed(prefix: string, all: Readonly<Record<string, string>> = {}): Record<string, string> {
   return Object.fromEntries(Object.entries(all).map(([name, text]) => [`${prefix}.${name}`, text]));
+}
+
+/** A quota of processor time or memory refuses each pod with a container that does not name its amount. */
+export function unnamedIn({ hard }: Quota, { containers, initContainers }: PodSpec): readonly string[] {
+  const amounts = [...containers, ...initContainers].map(ofContainer);
+  return Object.keys(hard).filter(
+    (resource) =>
+      /^(?:requests\.|limits\.)?(?:cpu|memory)$/.test(resource) &&
+      amounts.some((one) => one[resource] === undefined),
+  );
 }
 
 export function usageOfPod(pod: Pod | undefined): Amounts {
