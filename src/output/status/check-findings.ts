@@ -52,6 +52,13 @@ export function findingLabel({ code, effect }: MemberFinding): Span {
 /** So many fit on one screen below the table of three members. */
 const shownGroups = 3;
 
+/** The remedy of one host would be wrong for another. */
+const withOwnRemedy: readonly MemberFinding['code'][] = [
+  'other-owner',
+  'container-variables',
+  'start-variables',
+];
+
 /** The findings, the worst first. Without `details`, each check shows only its first host in full. */
 export function findingBlocks(checks: MemberChecks, details: boolean): readonly Block[] {
   const groups = new Map<string, MemberFinding[]>();
@@ -60,7 +67,7 @@ export function findingBlocks(checks: MemberChecks, details: boolean): readonly 
     const standsAlone = details || finding.effect === 'cause' || finding.code === 'damaged-data';
     const key = standsAlone
       ? String(index)
-      : `${finding.effect} ${finding.code}${finding.code === 'other-owner' ? finding.remedy : ''}`;
+      : `${finding.effect} ${finding.code}${withOwnRemedy.includes(finding.code) ? finding.remedy : ''}`;
     groups.set(key, [...(groups.get(key) ?? []), finding]);
   }
   const all = [...groups.values()];

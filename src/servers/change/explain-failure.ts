@@ -5,13 +5,17 @@ import type { ServerView } from '../site.js';
  * of the cluster file. `code` is undefined if the script ended without `fail`.
  */
 export function explainScriptFailure(
-  { address, configurationPath, commands }: ServerView,
+  { address, configurationPath, commands, container }: ServerView,
   code: string | undefined,
   detail: string,
 ): { readonly reason: string; readonly remedy: string } {
   const readLog = `read the log of the server on ${address} and correct what it reports`;
   const afterCommand = `the server on ${address} was not started: after the command of --while-stopped,`;
-  const restoreData = `restore the data of ${address}, or give it a new copy from the other members. Do not start the server by hand`;
+  const inVolume =
+    container === null
+      ? ''
+      : ` (they can still be in the volume of the former container: ${container.program} volume ls --filter dangling=true)`;
+  const restoreData = `restore the data of ${address}${inVolume}, or give it a new copy from the other members. Do not start the server by hand`;
   const [pids = '', programs = ''] = detail.split(':').map((part) => part.trim());
   const known = {
     leftovers: [

@@ -102,7 +102,12 @@ function damageFindings(
   // Without the folder itself, `logFolderFindings` has said so.
   if (damage?.kind === 'no-logs' && isStopped && host.disk.length === 2)
     return [
-      memberFinding('damaged-data', address, damage.reason, `check that the disk of ${paths.log} is mounted`),
+      memberFinding(
+        'damaged-data',
+        address,
+        damage.reason,
+        `check that the disk or volume of ${paths.log} is mounted`,
+      ),
     ];
   const [snapshot] = newestFirst(files, 'snapshot');
   if (isStopped && snapshot !== undefined && !history.hasSnapshot)

@@ -60,7 +60,7 @@ export function logFolderFindings({
 }: CheckedMember): MemberFinding[] {
   if (disk.length !== 1 || snapshots === 0 || logs > 0) return [];
   const seen = `it has snapshots, but ${paths.log}/version-2 with its logs does not exist`;
-  const remedy = `check that the disk of ${paths.log} is mounted. Do not start the server without its logs`;
+  const remedy = `check that the disk or volume of ${paths.log} is mounted. Do not start the server without its logs`;
   return [memberFinding('damaged-data', address, seen, remedy)];
 }
 

@@ -17,6 +17,7 @@ import {
   listOf,
   type ServerFiles,
   writesItsList,
+  withLostId,
 } from '../zoo-cfg/server-files.js';
 import { standaloneMember } from '../zoo-cfg/standalone.js';
 import { hostScript, removedMark, secondServerLibrary } from './host-script.js';
@@ -102,7 +103,8 @@ function observationOf(cluster: Site, host: ServerView, answer: Answer): Observe
   const { address } = host;
   const found = filesOf(host, answer);
   const standalone = standaloneIn(cluster, address, found);
-  const files = found && standalone ? { ...found, serverId: standalone.id } : found;
+  const files =
+    found && (standalone ? { ...found, serverId: standalone.id } : withLostId(cluster, address, found));
   // `zoo.cfg` overrides the Java options, because a server sets each further key of the file as a Java option
   // (`QuorumPeerConfig.parseProperties`).
   const settings = settingsIn([...answer.option, answer.configuration].join('\n'));

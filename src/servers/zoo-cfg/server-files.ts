@@ -1,6 +1,6 @@
 // The files of a server that hold its settings and its server list.
 
-import type { Address } from '../../model/ensemble.js';
+import { type Address, idOf } from '../../model/ensemble.js';
 import { syntaxOf } from '../../clients/zookeeper/server-value.js';
 import { isSettingOn } from '../read/read-server.js';
 import type { Site } from '../site.js';
@@ -67,6 +67,13 @@ export function listFileOf(
     ...unsupportedAt(zooCfg, line, `there is no ${named} where the server starts (dynamicConfigFile)`),
     remedy: 'set paths.workingDirectory in the cluster file to the folder in which the server starts',
   };
+}
+
+/** A member that has lost its disk has no `myid`. Its id in the ensemble counts instead, if that line has the wildcard. */
+export function withLostId(cluster: Site, owner: Address, files: ServerFiles): ServerFiles {
+  if (files.serverId !== null || listOf(cluster, owner, files).kind === 'list') return files;
+  const assumed = { ...files, serverId: idOf(cluster.ensemble, owner) ?? null };
+  return listOf(cluster, owner, assumed).kind === 'list' ? assumed : files;
 }
 
 /** The server list of `owner`. `path`: the file that has it. */

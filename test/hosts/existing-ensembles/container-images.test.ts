@@ -19,3 +19,11 @@ test.skipIf(whyNoHosts() !== null).for([
 ] as const)('%s style, %s', ([style, by, jobs], { annotate }) =>
   runJobs({ image: images[style], by }, jobs, annotate),
 );
+
+test.skipIf(whyNoHosts() !== null)('a command of the operator creates a wrong container', ({ annotate }) =>
+  runJobs(
+    { image: images.official, by: 'Compose with published ports' },
+    ['stop what the command has started', 'start no empty volume'],
+    annotate,
+  ),
+);

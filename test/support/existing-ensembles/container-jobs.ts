@@ -57,6 +57,7 @@ const jobs = {
     }
     const output = await apply(zk, '--add', second, '--add', third);
     expect(await hostsWith(zk, 'container-variables')).toEqual(new Set(members));
+    expect((await zk.cli('status')).out).not.toMatch(/container-variables(?:(?!next:)[^])*Also\s+on/);
     await apply(zk, '--restart', first, '--while-stopped', recreate);
     await expectHeap(zk, members);
     await zk.commit(output, members);
@@ -115,6 +116,26 @@ const jobs = {
     await zk.lab.on(first, recreate);
     await resume(zk, output);
   },
+  /** The list has the same ids, as after a replacement. */
+  'stop what the command has started': async (zk) => {
+    await zk.defineList(first, replaced);
+    const up = 'cd /srv/zk; docker compose up -d';
+    const output = await ends(zk, 4, 'apply', '--restart', first, '--while-stopped', up, ...consent);
+    expect(output).toContain('has started a container');
+    await zk.defineList(first, members);
+    await zk.lab.on(first, recreate);
+    await resume(zk, output);
+  },
+
+  'start no empty volume': async (zk) => {
+    const command = `cd /srv/zk; docker compose down --volumes; ${recreate}`;
+    const output = await ends(zk, 4, 'apply', '--restart', first, '--while-stopped', command, ...consent);
+    const back = await zk.lab.cli('rollback', '--yes');
+    expect(await zk.lab.on(first, 'docker ps -q'), back.out + back.err).toBe('');
+    expect((await zk.lab.cli(...offeredIn(output, 'runs'))).status).toBe(0);
+    await apply(zk, '--rebuild', first);
+  },
+
   'refuse a wrong file of variables': async (zk) => {
     await zk.defineList(first, [first, spare]);
     expect(await ends(zk, 5, 'plan', '--restart')).toContain('ZOO_SERVERS');

@@ -25,6 +25,13 @@ has_kind() {
   has_file "$data" "$1" || has_file "$log" "$1"
 }
 
+# Whether the command has started a new container, whose image has written another server list. After a replacement,
+# that list has the same keys.
+has_written_other_list() {
+  read_next_container && ! decode "$zoo_cfg" | next_list_fits || return 1
+  next_list_fits <"$configuration" || [ "$(list_keys <"$configuration")" != "$(decode "$zoo_cfg" | list_keys)" ]
+}
+
 # The proof assumes that the server returns with its server list, its id and its data. An empty server could
 # help to elect a leader that lacks writes.
 #
@@ -32,11 +39,7 @@ has_kind() {
 # shellcheck disable=SC2030
 require_what_it_had() (
   if [ -n "$copy" ]; then
-    # The command has started a new container, whose image has written another list.
-    if [ "$(list_keys <"$configuration")" != "$(decode "$zoo_cfg" | list_keys)" ] &&
-      read_next_container && ! decode "$zoo_cfg" | next_list_fits; then
-      fail container-started "$list_name"
-    fi
+    ! has_written_other_list || fail container-started "$list_name"
   else
     [ -e "$configuration" ] || fail lost-configuration "$real_configuration"
     [ "$(list_keys <"$configuration")" = "$(decode "$zoo_cfg" | list_keys)" ] || fail changed-list "$(list_keys <"$configuration")"
@@ -83,10 +86,20 @@ run_operator_command() {
     stop_server
   fi
   [ -z "$container_name" ] || adopt_container "$save_as"
+  # The next attempt looks into the volume of the new container.
+  if [ -n "$container_name" ] && [ ! -e "$data/${expected_file##*/}" ] && on_host "$data_in_container" >/dev/null && [ -d "$data" ]; then
+    write_file "$data/${expected_file##*/}" "$(echo "$expected_kinds" | base64)"
+  fi
   require_what_it_had || exit
   # Before the stamp: if the operator must create the container again, the next attempt checks its volumes too.
   prepare_container
   rm -f "$expected_file" "$data/${expected_file##*/}"
+}
+
+# A command that has failed can have left a container with an empty volume.
+# shellcheck disable=SC2031 # `data` is meant to keep its value.
+may_lack_files() {
+  [ -e "$data/succession.expected-files" ] || { [ -n "$container_name" ] && ! has_data; }
 }
 
 read_new_files
@@ -106,7 +119,7 @@ if ! has_stamp; then
   if has_data || ! alive; then needs_data=yes; else needs_data=no; fi
   stop_server
   # A rollback runs no command, but must not start a member whose files the command has removed.
-  if [ -n "$while_stopped" ] || { [ -n "$restore_from" ] && [ -e "$data/succession.expected-files" ]; }; then
+  if [ -n "$while_stopped" ] || { [ -n "$restore_from" ] && may_lack_files; }; then
     run_operator_command
   fi
   if [ -n "$reboot_record" ]; then
