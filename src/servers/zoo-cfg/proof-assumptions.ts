@@ -41,7 +41,8 @@ export function otherElection({ path, text }: ConfigurationFile): BrokenAssumpti
 }
 
 function otherQuorums({ path, text }: ConfigurationFile, list: ReadList): BrokenAssumption | null {
-  const remedy = `remove the lines group.N and weight.N, ${thenRestart}`;
+  const remedy =
+    'remove the lines group.N and weight.N. Then stop the clients and all servers, and start them again: with restarts one at a time, the old and the new rule can each elect a leader';
   if (list.kind === 'list')
     return list.groups === undefined
       ? null

@@ -67,16 +67,33 @@ test('a container that a run can’t change is still observed', () => {
   const { cluster } = clusterWith({
     text: list,
     isContainer: true,
-    container: 'docker|zk|always|host||/data=/srv/data',
-    environment: ['ZOOKEEPER_SERVER_ID=1'],
+    container: 'docker|zk|always|host||/logs=/srv/logs',
   });
   expect(hostView(cluster, 'zk1')).toMatchObject({
     container: { program: 'docker', name: 'zk' },
     commands: {
       start: 'exit 2',
       running: expect.stringContaining('docker container inspect') as string,
-      unknown: { reason: expect.stringContaining('ZOOKEEPER_SERVER_ID') as string },
+      unknown: { reason: expect.stringContaining('/data') as string },
     },
+  });
+});
+
+test('a container that writes its settings at each start can restart, and keeps its limit', () => {
+  const { cluster } = clusterWith({
+    text: list,
+    isContainer: true,
+    container: 'docker|zk|always|host||/data=/srv/data',
+    environment: ['ZOOKEEPER_SERVER_ID=1'],
+  });
+  expect(hostView(cluster, 'zk1')?.commands).toMatchObject({
+    start: 'docker start zk',
+    limits: [
+      {
+        prevents: ['server-list', 'settings'],
+        reason: expect.stringContaining('ZOOKEEPER_SERVER_ID') as string,
+      },
+    ],
   });
 });
 
