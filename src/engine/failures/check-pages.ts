@@ -121,8 +121,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     meaning: 'The next start of the container would give the server another server list or another id.',
     cause:
       "Confluent's image, and a container that a unit creates at each start, take both from variables. A variable or a file was changed after the last start.",
-    evidence:
-      'The variables of the container and those that its unit passes, beside `zoo.cfg` and `myid`.',
+    evidence: 'The variables of the container and those that its unit passes, beside `zoo.cfg` and `myid`.',
     remedy: ['Set the printed values where the container is defined.'],
   },
   'key-store': {

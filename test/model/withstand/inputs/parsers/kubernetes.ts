@@ -11,7 +11,7 @@ import { parseSetFile } from '../../../../../src/platforms/kubernetes/cluster-fi
 import { podsOf } from '../../../../../src/platforms/kubernetes/discover/find-set.js';
 import { setObstacles } from '../../../../../src/platforms/kubernetes/examine/set-obstacles.js';
 import { podState } from '../../../../../src/platforms/kubernetes/observe/pod-state.js';
-import { podObject, setObject, viewOf, storedSet } from '../../../../support/kubernetes-objects.js';
+import { podObject, setObject, viewOf } from '../../../../support/kubernetes-objects.js';
 import { linesOf, type Parser, reporting } from '../parser.js';
 import { keptPodFaults } from '../../../../../src/platforms/kubernetes/examine/kept-pods.js';
 import { setHosts } from '../../../../../src/platforms/kubernetes/observe/set-hosts.js';
@@ -23,6 +23,11 @@ const cluster = {
   ...file,
   found: { uid: 'set', container: 'zookeeper', pods: podsOf(view, []), servers: null },
 };
+
+const ports = { clientPort: 2181, quorumPort: 2888, electionPort: 3888 };
+const paths = { configuration: '/c', dataDirectory: '/d', dataLogDirectory: '/d', workingDirectory: '/' };
+const servers = { ...ports, ...paths, version: '3.9.3', settings: {}, cacheSeconds: 30 };
+const withServers = { ...cluster, found: { ...cluster.found, servers } };
 
 export const kubernetesParsers: readonly Parser[] = [
   {
@@ -70,7 +75,7 @@ export const kubernetesParsers: readonly Parser[] = [
     name: 'the processes of a container',
     files: ['platforms/kubernetes/examine/kept-pods'],
     seeds: [linesOf('mayKill=yes', 'keeper=supervisord')],
-    parse: (text) => keptPodFaults({ ...setHosts(storedSet()), ...reporting(text) }, view, 'zk-0'),
+    parse: (text) => keptPodFaults({ ...setHosts(withServers), ...reporting(text) }, view, 'zk-0'),
   },
   {
     name: 'cluster file of Kubernetes',
