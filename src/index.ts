@@ -22,6 +22,11 @@ export { recover, type RecoverOptions, type RecoverOutcome } from './operations/
 export { rehearse, type RehearseOptions, type RehearseOutcome } from './operations/rehearse.js';
 export { resume, type ResumeOptions, type ResumeOutcome, rollback } from './operations/resume.js';
 export { status, type StatusOptions, type StatusOutcome } from './operations/status.js';
+export {
+  verifyBackup,
+  type VerifyBackupOptions,
+  type VerifyBackupOutcome,
+} from './operations/verify-backup.js';
 export { verify, type VerifyOptions, type VerifyOutcome } from './operations/verify.js';
 export type { Confirmation, OperationEvent, Operator, Review } from './operations/operator.js';
 export type { Failed, Problem } from './operations/problem.js';

@@ -54,6 +54,11 @@ const features: readonly Feature[] = [
     name: '`before`',
     isIn: (plan) => recoveriesIn(plan).some(({ source }) => source.before !== undefined),
   },
+  {
+    version: 9,
+    name: 'an archive',
+    isIn: (plan) => recoveriesIn(plan).some(({ source }) => source.kind === 'file'),
+  },
   // An earlier release would evict the pods.
   { version: 9, name: '`keepsPods`', isIn: keepsPods },
   { version: 9, name: '`halfDone` on pods', isIn: (plan) => hasPods(plan) && plan.halfDone !== undefined },

@@ -28,7 +28,9 @@ interface RecoverCommandOptions extends NotifyOptions {
   readonly fromDisk?: string;
   readonly fromBackup?: string;
   readonly fromFolder?: string;
+  readonly fromFile?: string;
   readonly before?: string;
+  readonly beforeDelete?: string;
   readonly takeOver: readonly string[];
   readonly allowDamagedSource?: true;
   readonly ignoreLogs?: true;
@@ -39,7 +41,7 @@ interface RecoverCommandOptions extends NotifyOptions {
 export function recoverCommand(program: Program): Command {
   const command = new EnvironmentCommand('recover')
     .description(
-      'Bring back an ensemble that has lost its quorum, or restore a backup. All servers stop, get the same data, and start again. Writes can be lost: the command first shows which transaction is the last one.',
+      'Bring back an ensemble that has lost its quorum, restore a backup, or go back to a point in time. All servers stop, get the same data, and start again. Writes can be lost: the command first shows which transaction is the last one.',
     )
     .addOption(clusterOption())
     .addOption(detailsOption())
@@ -53,7 +55,12 @@ export function recoverCommand(program: Program): Command {
     .option('--from-disk <A>', 'use the data of this host; default: the whole disk with the newest data')
     .option('--from-backup <run>', 'use this kept disk or backup; with --from-disk, that on this host')
     .option('--from-folder <path>', 'use the snapshots and logs in this folder of this machine')
-    .option('--before <zxid>', 'with --from-disk, use only the transactions before this one')
+    .option('--from-file <file>', 'use this archive of `succession backup` or tar, or this snapshot')
+    .option(
+      '--before <time|zxid>',
+      'use only the transactions before it; default time zone: that of this machine',
+    )
+    .option('--before-delete <znode>', 'use only the transactions before the last deletion of this subtree')
     .addOption(repeatable('--take-over <run>', 'replace an unfinished recovery that another machine began'))
     .option(
       '--allow-damaged-source',
@@ -72,6 +79,9 @@ export function recoverCommand(program: Program): Command {
       '--from-disk',
       '--from-backup',
       '--from-folder',
+      '--from-file',
+      '--before',
+      '--before-delete',
       '--dry-run',
       '--confirm',
     )
@@ -80,7 +90,8 @@ export function recoverCommand(program: Program): Command {
       'succession recover --gone zk1 --gone zk2 --replace zk1=zk4 --replace zk2=zk5',
     )
     .example('All hosts answer, but two have lost their disks', 'succession recover')
-    .example('Go back to the data from before a run', 'succession recover --from-backup 20261223-232427-d8a2')
+    .example('Restore an archive', 'succession recover --from-file zk.tar.gz')
+    .example('Undo the deletion of a subtree', 'succession recover --before-delete /jobs --dry-run')
     .note(`${interruptsHint} \`succession resume\` continues it.`)
     .action(async (options: RecoverCommandOptions, self: Command) => {
       const context = program.context(self);
@@ -97,8 +108,17 @@ export function recoverCommand(program: Program): Command {
         return promptForConsent(terminal, review, options, confirmedCommand(self, review.cluster));
       };
       const { cluster, gone, replace, takeOver, dryRun, notifyCommand, notifyUrl } = options;
-      const { fromDisk, fromBackup, fromFolder, before, allowDamagedSource, ignoreLogs } = options;
-      const source = { fromDisk, fromBackup, fromFolder, before, allowDamagedSource };
+      const {
+        fromDisk,
+        fromBackup,
+        fromFolder,
+        fromFile,
+        before,
+        beforeDelete,
+        allowDamagedSource,
+        ignoreLogs,
+      } = options;
+      const source = { fromDisk, fromBackup, fromFolder, fromFile, before, beforeDelete, allowDamagedSource };
       const wanted = { cluster, gone, replace, takeOver, ignoreLogs, dryRun, ...source };
       const request = { ...wanted, notifyCommand, notifyUrl, home: context.home, signal };
       const outcome = unlessFailed(context, await recover(request, { ...operator, confirm }));

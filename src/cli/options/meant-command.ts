@@ -25,6 +25,7 @@ const meantCommands: ReadonlyMap<string, (operands: Words) => Words> = new Map([
   ['restart', withAll('--restart')],
   ['reboot', withAll('--reboot')],
   ['upgrade', (words) => ['apply', '--upgrade-to', release(words.find((word) => word !== 'to'))]],
+  ['restore', ([file = 'FILE']) => ['recover', '--from-file', file]],
   ['version', () => ['--version']],
 ]);
 
@@ -55,7 +56,9 @@ function operandsOf(words: Words): Words {
 /** Throws bad input with the command that is meant, if `words` start with a word such as `replace`. */
 export function refuseGuessedCommand([name = '', ...rest]: Words): void {
   const operands = operandsOf(rest);
-  const meant = meantCommands.get(name)?.(operands);
+  const namesSource =
+    name === 'restore' && operands.length === 0 && rest.some((word) => /^--(?:from|before)/.test(word));
+  const meant = namesSource ? ['recover'] : meantCommands.get(name)?.(operands);
   if (meant === undefined) return;
   const options = rest.slice(operands.length);
   const isChange = meant[0] === 'apply';

@@ -2,6 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import * as z from 'zod';
+import { backupVerificationSchema } from '../../output/recovery/backup-verification.js';
 import { auditSchema } from '../../platforms/contract/address-audit.js';
 import { journalRecordSchema } from '../../engine/journal/events.js';
 import { liveReadingSchema } from '../../engine/journal/live-state.js';
@@ -24,6 +25,7 @@ const documentSchemas: Readonly<Record<string, z.ZodType>> = {
   report: reportSchema,
   status: statusSchema,
   verification: verificationSchema,
+  'backup-verification': backupVerificationSchema,
   replay: replaySchema,
   audit: auditSchema,
   agents: agentsReportSchema,

@@ -28,7 +28,11 @@ export async function localHistory(home: string, cluster: ClusterIdentity): Prom
   }
   // A finished run has written its members into the cluster file. What came before it is outdated.
   const recent = states.slice(states.findLastIndex(({ status }) => status === 'finished') + 1);
+  const former = states.flatMap(({ status, plan }) =>
+    status === 'finished' ? [addressesIn(plan.from)] : [],
+  );
   return {
+    ensembles: [cluster.members, ...former].map((members) => members.map(cluster.placeOf)),
     changedHosts: [...new Set(recent.flatMap(changedHostsOf))],
     runs: states.map(({ run }) => run),
     highestEpoch: Math.max(0, ...states.map(highestEpochOf)),

@@ -5,13 +5,14 @@ import { resolve } from 'node:path';
 import * as z from 'zod';
 import { parseReplacement } from '../../model/address-sets/address-list.js';
 import type { Address } from '../../model/ensemble.js';
-import { runNameSchema, zxidSchema } from '../../planner/recovery/recovery.js';
+import { runNameSchema } from '../../planner/recovery/recovery.js';
 import type { LostAndNew } from '../../planner/recovery/recovery-plan.js';
 import type { WantedSource } from '../../servers/recovery/recovery-request.js';
 import { lineSchema } from '../operate.js';
 import { type KnownNames, replacementsWithFullNames } from '../planning/full-names.js';
 import { addresses, hostsList, hostsText, oneAddress } from '../planning/typed-hosts.js';
 import { badInput, valueOf } from '../problem.js';
+import { pastMomentOf } from './past-moment.js';
 
 export const recoveryFields = {
   /** Hosts that are lost and stay off. One without a replacement leaves the server list. */
@@ -24,8 +25,12 @@ export const recoveryFields = {
   fromBackup: runNameSchema.optional(),
   /** A folder on this machine with the snapshots and logs that all servers get, or with their `version-2`. */
   fromFolder: lineSchema.min(1).optional(),
-  /** With `fromDisk`: a zxid such as `0x100000261`. Only the transactions before it count. */
+  /** An archive on this machine, from `backup` or from `tar`, or a single snapshot. */
+  fromFile: lineSchema.min(1).optional(),
+  /** A time such as `2026-12-27T14:05Z`, or a zxid such as `0x100000261`. Only the transactions before it count. */
   before: lineSchema.optional(),
+  /** The path of a znode. Only the transactions before the last deletion of its subtree count. */
+  beforeDelete: lineSchema.optional(),
   /** Unfinished recoveries of other machines that will not continue. */
   takeOver: z.array(runNameSchema).readonly().default([]),
   /** Accept a source that lacks transactions, or that could not be read to its end. The consent to the plan does not. */
@@ -73,34 +78,27 @@ export function lostHostsOf(
 
 /** Throws bad input if the options name two sources. */
 export function sourceOf(
-  {
-    fromDisk,
-    fromBackup,
-    fromFolder,
-    before,
-  }: Pick<RecoveryFields, 'before' | 'fromDisk' | 'fromBackup' | 'fromFolder'>,
+  request: Pick<
+    RecoveryFields,
+    'before' | 'beforeDelete' | 'fromDisk' | 'fromBackup' | 'fromFolder' | 'fromFile'
+  >,
   names: KnownNames = noNames,
 ): WantedSource {
+  const { fromDisk, fromBackup, fromFolder, fromFile } = request;
   const host = fromDisk === undefined ? null : oneAddress(fromDisk, kind, '--from-disk', names.servers);
-  if (fromFolder !== undefined && (host !== null || fromBackup !== undefined))
+  if ([fromFile, fromFolder, fromBackup ?? fromDisk].filter((one) => one !== undefined).length > 1)
     throw badInput(
-      '--from-folder can’t be combined with --from-disk or --from-backup.',
+      `${fromFile === undefined ? '--from-folder' : '--from-file'} can’t be combined with another --from option.`,
       '  Name one source for the data.',
     );
-  const part = before === undefined ? {} : { before: zxidBefore(before, host) };
-  if (fromFolder !== undefined) return { kind: 'folder', path: resolve(fromFolder) };
-  if (fromBackup !== undefined) return { kind: 'backup', run: fromBackup, host, ...part };
-  return host === null ? { kind: 'best-disk' } : { kind: 'disk', host, ...part };
-}
-
-function zxidBefore(typed: string, host: Address | null): string {
-  const zxid = zxidSchema.safeParse(typed.trim().toLowerCase());
-  if (!zxid.success)
-    throw badInput(`--before: '${typed}' is no zxid.`, '  Write it as ZooKeeper does, such as 0x100000261.');
-  if (host === null)
+  if (fromFile === '-')
     throw badInput(
-      '--before needs --from-disk: two disks can have other transactions under one zxid.',
-      '  Name the host.',
+      '--from-file can’t read the standard input, because a resumed recovery needs the archive again.',
+      '  Save it as a file.',
     );
-  return zxid.data;
+  const before = pastMomentOf(request.before, request.beforeDelete);
+  if (fromFile !== undefined) return { kind: 'file', path: resolve(fromFile), before };
+  if (fromFolder !== undefined) return { kind: 'folder', path: resolve(fromFolder), before };
+  if (fromBackup !== undefined) return { kind: 'backup', run: fromBackup, host, before };
+  return host === null ? { kind: 'best-disk', before } : { kind: 'disk', host, before };
 }

@@ -80,6 +80,7 @@ export async function rehearseRecovery(
       overrides: [],
     } as const;
     const { cluster, plan } = await planRecovery(context, described, request, {
+      ensembles: [],
       changedHosts: [],
       runs: [],
       highestEpoch: 0,

@@ -24,6 +24,7 @@ import {
   verbatim,
 } from '../text/document.js';
 import { clientSentences, damageSentences, isSourceDisk, neverStartSentences } from './recovery-warnings.js';
+import { originBlocks, cutSections } from './source-details.js';
 
 /** `notes`: facts about the hosts. `next`: the command that starts the recovery. */
 export function recoveryDocument(
@@ -37,6 +38,7 @@ export function recoveryDocument(
   return {
     title: `Recover ${plan.cluster ?? 'the ensemble'} from ${recoverySourceWords(source)}`,
     blocks: [
+      ...originBlocks(plan, recovery),
       paragraph([
         span('strong', 'The last transaction that is kept'),
         ` is ${transactionWords(source.last)}.`,
@@ -48,6 +50,7 @@ export function recoveryDocument(
       list([...aheadWarnings(recovery), ...damageSentences(recovery), ...replaced, ...notes]),
     ],
     sections: [
+      ...cutSections(recovery),
       ...section('Surviving disks', diskTable(recovery.disks, recovery.source)),
       ...section(
         'Servers',
@@ -118,6 +121,8 @@ function lossSentences({ from }: Plan, { source, disks, leaders, gone }: Recover
     ];
     return `A quorum serves now, and ${host} leads${present.length === 0 ? '' : ` with ${formatList(present)}`}.`;
   });
+  if (source.cut !== undefined)
+    return [`Every write from ${source.before} on will be lost, in the whole tree.`, ...ofLeaders];
   if (source.kind !== 'best-disk') {
     const replaced =
       others.length === 0

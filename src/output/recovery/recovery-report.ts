@@ -15,6 +15,7 @@ import { bootWords } from '../report/boot-words.js';
 import { type Answer, type Fact, list, type Section, section } from '../text/document.js';
 import { diskTable } from './recovery-document.js';
 import { clientSentences, damageSentences, neverStartSentences } from './recovery-warnings.js';
+import { cutSections, givenUpCountWords } from './source-details.js';
 
 /** The four answers of a report. `usualToDo`: the last answer as any other run would give it. */
 export function recoveryFacts(report: RunReport, recovery: Recovery, usualToDo: Answer): readonly Fact[] {
@@ -33,6 +34,7 @@ export function recoverySections(report: RunReport): readonly Section[] {
   const choice = choiceIn(report);
   const hasReplaced = report.tasks.some(({ kind }) => kind === 'replace-data');
   return [
+    ...(hasReplaced ? cutSections(recovery) : []),
     ...(choice === undefined
       ? []
       : section(
@@ -100,11 +102,15 @@ function dataAnswer(report: ReportBody, recovery: Recovery): Answer {
   const kept = hasBackups ? ` The survivors have their former files in succession-backup/${run}.` : '';
   if (replacing.result !== 'done')
     return { text: 'Partly replaced', more: `Do not start a server by hand.${kept}`, tone: 'bad' };
+  const later =
+    source.cut === undefined
+      ? 'Any later write is lost, and their number is unknown.'
+      : `That gave up ${givenUpCountWords(source.cut)}.`;
   const lost = verifiedWrites?.lost ?? 0;
   const probe = lost === 0 ? '' : ` Of the writes since the start of the servers, ${lost} are missing.`;
   return {
     text: `${isDisputed(report) ? 'In doubt, but copied' : 'Kept'} up to transaction ${transactionWords(source.last)}`,
-    more: `The data are those of ${recoverySourceWords(source)}. Any later write is lost, and their number is unknown.${probe} ${checkedWords(report, source)}${kept}`,
+    more: `The data are those of ${recoverySourceWords(source)}. ${later}${probe} ${checkedWords(report, source)}${kept}`,
     tone: lost === 0 && !isDisputed(report) ? 'warn' : 'bad',
   };
 }

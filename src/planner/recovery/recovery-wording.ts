@@ -1,11 +1,11 @@
 // The parts of a recovery, in the words that all views and messages use.
 
 import { bytesWords, moment } from '../../model/wording.js';
-import type { DataComparison, Disk, LastTransaction, RecoverySource } from './recovery.js';
+import type { DataComparison, Disk, LastTransaction, SourcePlace, PastMoment } from './recovery.js';
 import { isKeptDiskName } from './choose-disk.js';
 
 /** `the disk of zk3`, `the backup of run X on zk3`, `the folder /tmp/saved`. */
-export function recoverySourceWords(source: RecoverySource): string {
+export function recoverySourceWords(source: SourcePlace): string {
   const before = source.before === undefined ? '' : ` before ${source.before}`;
   switch (source.kind) {
     case 'best-disk':
@@ -14,14 +14,32 @@ export function recoverySourceWords(source: RecoverySource): string {
     case 'backup':
       return `${isKeptDiskName(source.run) ? 'the kept' : 'the backup of run'} ${source.run} on ${source.host}${before}`;
     case 'folder':
-      return `the folder ${source.path}`;
+    case 'file':
+      return `the ${source.kind} ${source.path}${before}`;
+  }
+}
+
+/** `2026-12-27 03:12:45 UTC`. `at`: in ms since 1970. */
+export function timeWords(at: number): string {
+  // oxlint-disable-next-line no-restricted-globals -- converts only, reads no clock
+  return moment(new Date(at).toISOString());
+}
+
+/** It follows "before". */
+export function pastMomentWords(wanted: PastMoment): string {
+  switch (wanted.kind) {
+    case 'zxid':
+      return `transaction ${wanted.zxid}`;
+    case 'time':
+      return `${timeWords(wanted.at)}${wanted.assumedZone === null ? '' : ` (your time was read in the time zone of this machine, ${wanted.assumedZone})`}`;
+    case 'deletion':
+      return `the deletion of ${wanted.path}`;
   }
 }
 
 /** `0x300000064 from 2026-12-27 03:12:45 UTC`. */
 export function transactionWords({ zxid, foundIn, at }: LastTransaction): string {
-  // oxlint-disable-next-line no-restricted-globals -- converts only, reads no clock
-  const time = moment(new Date(at).toISOString());
+  const time = timeWords(at);
   return foundIn === 'log' ? `${zxid} from ${time}` : `${zxid}, in a snapshot file from ${time}`;
 }
 

@@ -64,11 +64,58 @@ const digest = z
   .regex(/^-?\d{1,19}$/)
   .nullable();
 
+/** In ms since 1970. */
+const time = lastTransactionSchema.shape.at;
+
+/** The moment of `--before` or `--before-delete`. `assumedZone`: that of this machine, if the operator has named none. */
+const pastMomentSchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('zxid'), zxid: zxidSchema }),
+  z.object({ kind: z.literal('time'), at: time, assumedZone: z.string().nullable() }),
+  z.object({ kind: z.literal('deletion'), path: z.string().min(1) }),
+]);
+export type PastMoment = Readonly<z.infer<typeof pastMomentSchema>>;
+
+/** `path`: the first of the `znodes` that it changes. */
+const shownTransactionSchema = z.object({
+  zxid: zxidSchema,
+  at: time,
+  kind: z.string(),
+  path: z.string().nullable(),
+  znodes: count,
+});
+export type ShownTransaction = Readonly<z.infer<typeof shownTransactionSchema>>;
+
+const cutSchema = z.object({
+  moment: pastMomentSchema,
+  /** The zxid of the newest snapshot that has no part of a later transaction. Null: the logs begin with an empty tree. */
+  snapshot: zxidSchema.nullable(),
+  /** Some transactions on each side of the cut. */
+  kept: z.array(shownTransactionSchema).readonly(),
+  givenUp: z.array(shownTransactionSchema).readonly(),
+  /** How many later transactions the logs of the source had for the plan, and how many of them change znodes. */
+  givenUpTransactions: count,
+  givenUpWrites: count,
+});
+export type Cut = Readonly<z.infer<typeof cutSchema>>;
+
+/** What the manifest of `succession backup` says about the source. */
+const backupOriginSchema = z.object({
+  cluster: z.string(),
+  zookeeper: z.string(),
+  members: z.array(z.string()).readonly(),
+  createdAt: time,
+  /** Its members are not those of the cluster that is recovered. */
+  isOtherCluster: z.boolean(),
+});
+export type BackupOrigin = Readonly<z.infer<typeof backupOriginSchema>>;
+
 const sourceFields = {
   last: lastTransactionSchema,
   bytes: count,
   /** `--before`: only the transactions below this zxid count. A plan with it has the schema `succession.plan/9`. */
   before: zxidSchema.optional(),
+  /** How `before` was found. A stored plan can have `before` alone: it starts from the newest snapshot below that zxid. */
+  cut: cutSchema.optional(),
   /** What the reading of all its files has shown. Absent in the plans of 0.2.0, which read only the last record. */
   integrity: z
     .discriminatedUnion('kind', [
@@ -85,11 +132,22 @@ export const recoverySourceSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('backup'), run: runNameSchema, host: address, ...sourceFields }),
   /** `path` is absolute, on the operator's machine. */
   z.object({ kind: z.literal('folder'), path: z.string().min(1), ...sourceFields }),
+  /** An archive, or a single snapshot. A plan with it has the schema `succession.plan/9`. */
+  z.object({ kind: z.literal('file'), path: z.string().min(1), ...sourceFields }),
 ]);
 export type RecoverySource = Readonly<z.infer<typeof recoverySourceSchema>>;
 
+/** A source before it is read. */
+export type SourcePlace = RecoverySource extends infer Source
+  ? Source extends unknown
+    ? Omit<Source, 'last' | 'bytes'>
+    : never
+  : never;
+
 export const recoverySchema = z.object({
   source: recoverySourceSchema,
+  /** Absent: the source has no manifest. */
+  origin: backupOriginSchema.optional(),
   /** All hosts of `--gone`. Unlike `Plan.gone`, they can be observers, or new members of an unfinished run. */
   gone: addresses,
   /** The hosts that answer, and have or had a server of this ensemble. The run stops all of them. */

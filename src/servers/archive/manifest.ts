@@ -4,6 +4,7 @@
 // checksums are known only then.
 
 import * as z from 'zod';
+import { serverPlaceSchema } from '../../cluster-file/cluster-identity.js';
 import { lastTransactionSchema } from '../../planner/recovery/recovery.js';
 
 export const manifestName = 'succession-backup.json';
@@ -21,8 +22,8 @@ export const manifestSchema = z.object({
   platform: text,
   /** The version of ZooKeeper. */
   zookeeper: text,
-  /** The voters. `place` tells whether two cluster files mean the same server. */
-  members: z.array(z.object({ address: text, place: z.string().min(1).max(2000) })).readonly(),
+  /** The voters. */
+  members: z.array(serverPlaceSchema).readonly(),
   /** The member whose files these are. */
   member: text,
   last: lastTransactionSchema,

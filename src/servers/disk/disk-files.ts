@@ -1,4 +1,4 @@
-// The snapshots and logs of one server, wherever they are: on its host (host-disk.ts) or on this machine (folder-disk.ts).
+// The snapshots and logs of one server, wherever they are: on its host (host-disk.ts) or on this machine (../brought/).
 
 import {
   type LogScan,

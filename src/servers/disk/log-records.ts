@@ -1,6 +1,7 @@
 // Reads the transactions around one zxid, without reading the logs before it.
 
-import { type DiskFile, type DiskFiles, logsAfter } from './disk-files.js';
+import { transactionWords } from '../../planner/recovery/recovery-wording.js';
+import { type DiskFile, type DiskFiles, logsAfter, zxidText } from './disk-files.js';
 import { ByteWindow } from './formats/byte-window.js';
 import { forEachRecord, markIn, scanLog, type TransactionMark } from './formats/log-format.js';
 
@@ -33,6 +34,21 @@ export async function visitRecords(
   }
 }
 
+/** The first logged transaction from `zxid` on that `fits`. Throws as `open` does. */
+export async function firstLogged(
+  disk: DiskFiles,
+  zxid: bigint,
+  fits: (record: LogRecord) => boolean = () => true,
+): Promise<LogRecord | undefined> {
+  let first: LogRecord | undefined;
+  await visitRecords(disk, zxid, (record) => {
+    if (record.zxid < zxid || !fits(record)) return 'next';
+    first = record;
+    return 'stop';
+  });
+  return first;
+}
+
 /** To send so many bytes takes about as long as one more command on the host. */
 const closeBytes = 4 * 1024 ** 2;
 const sampleBytes = 256 * 1024;
@@ -47,4 +63,9 @@ async function placeBefore({ open }: DiskFiles, file: DiskFile, zxid: bigint): P
     else high = from;
   }
   return low;
+}
+
+/** `0x300000064 from 2026-12-27 03:12:45 UTC`. */
+export function markWords({ zxid, at }: TransactionMark): string {
+  return transactionWords({ zxid: zxidText(zxid), foundIn: 'log', at });
 }

@@ -54,8 +54,11 @@ export async function scanFiles(
   files: readonly DiskFile[],
   { transfer, say }: ReadingOptions,
 ): Promise<Scans> {
-  const inPlace = await disk.scanInPlace?.(files, progress(`${disk.name}: checked`, sizeOf(files), say));
-  const open = counting(disk, progress(`${disk.name}: read`, sizeOf(files), say));
+  const inPlace = await disk.scanInPlace?.(
+    files,
+    readingProgress(`${disk.name}: checked`, sizeOf(files), say),
+  );
+  const open = countingOpen(disk, readingProgress(`${disk.name}: read`, sizeOf(files), say));
   const scans = new Map<string, FileScan>();
   for (const [index, file] of files.entries()) {
     const scan = inPlace?.[index];
@@ -76,8 +79,12 @@ async function contentOf(disk: DiskFiles, { transfer, say }: ReadingOptions): Pr
   const content = diskContent(name, listing, scans);
   if (transfer !== 'as-needed' || unprovedChanges(content).length === 0) return content;
   const logs = content.needed.filter(({ file }) => file.kind === 'log');
-  const comparing = progress(`${name}: compared the znodes in`, partBytes([...content.needed, ...logs]), say);
-  const holes = await findHoles(counting(disk, comparing), content).catch((error: unknown) => {
+  const comparing = readingProgress(
+    `${name}: compared the znodes in`,
+    partBytes([...content.needed, ...logs]),
+    say,
+  );
+  const holes = await findHoles(countingOpen(disk, comparing), content).catch((error: unknown) => {
     // The checksum is right, so a later ZooKeeper has written a tree in a format that is not known here.
     if (error instanceof FormatError) return [];
     throw error;
@@ -102,7 +109,7 @@ async function scanHere(open: DiskFiles['open'], file: DiskFile): Promise<FileSc
     : { kind: 'unreadable', reason, ...(scan.kind === 'log' && { before: scan }) };
 }
 
-function counting({ open }: DiskFiles, onBytes: (bytes: number) => void): DiskFiles['open'] {
+export function countingOpen({ open }: DiskFiles, onBytes: (bytes: number) => void): DiskFiles['open'] {
   return async function* (file, range) {
     for await (const chunk of open(file, range)) {
       onBytes(chunk.length);
@@ -114,7 +121,11 @@ function counting({ open }: DiskFiles, onBytes: (bytes: number) => void): DiskFi
 const progressEveryMs = 2000;
 
 /** Sums up the bytes that it gets, and says `zk1: checked 120 MB of 800 MB`. */
-function progress(work: string, total: number, say: ReadingOptions['say']): (bytes: number) => void {
+export function readingProgress(
+  work: string,
+  total: number,
+  say: ReadingOptions['say'],
+): (bytes: number) => void {
   let [done, saidAtMs] = [0, performance.now()];
   return (bytes) => {
     done += bytes;

@@ -62,6 +62,15 @@ export const counterOf = (zxid: bigint): bigint => zxid & 0xffff_ffffn;
 /** The first transaction of an ensemble. That of a standalone server is 0x1. */
 const firstOfAll = 0x1_0000_0001n;
 
+export function isFirstOfAll(zxid: bigint): boolean {
+  return zxid === 1n || zxid === firstOfAll;
+}
+
+/** Whether the zxids show no missing transaction between these two. */
+export function canFollow(previous: bigint, next: bigint): boolean {
+  return next === previous + 1n || (next > previous && counterOf(next) === 1n);
+}
+
 /** `logs`: the oldest first. `holes`: the `first` of each change of the epoch before which transactions are missing. */
 export function followChain(
   start: ChainStart,

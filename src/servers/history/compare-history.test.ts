@@ -8,14 +8,14 @@ import {
   writes,
   zxid,
 } from '../../../test/support/zookeeper/history-files.js';
-import { diskBefore } from '../disk/disk-before.js';
+import { diskBefore } from '../moment/disk-before.js';
 import { type DiskFiles, DiskUnknownError, logStartIn } from '../disk/disk-files.js';
-import { folderDisk } from '../disk/folder-disk.js';
+import { broughtDisk } from '../brought/brought-disk.js';
 import { readDisk } from '../disk/read-disk.js';
 import { compareHistory, type HistoryQuestion } from './compare-history.js';
 
 async function diskWith(files: Files): Promise<DiskFiles> {
-  const disk = await folderDisk(dataFolderWith(files), new AbortController().signal);
+  const disk = await broughtDisk(dataFolderWith(files), new AbortController().signal);
   if (disk.kind === 'unknown') throw new Error(disk.reason);
   const logStarts = Object.entries(files).flatMap(([name, bytes]) => logStartIn(name, Buffer.from(bytes)));
   return { ...disk, listing: { ...disk.listing, logStarts } };

@@ -7,7 +7,6 @@
 // 4. The stretches must account for all other files: see other-files.ts.
 
 import { countWords } from '../../model/wording.js';
-import { transactionWords } from '../../planner/recovery/recovery-wording.js';
 import { isEmptyTree } from '../disk/disk-content.js';
 import { type DiskFiles, newestFirst, zxidText } from '../disk/disk-files.js';
 import type { TransactionMark, RecordRun } from '../disk/formats/log-format.js';
@@ -18,7 +17,7 @@ import { findTransaction, type Skipped } from './find-transaction.js';
 import type { ServedHistory } from './served-history.js';
 import { skippedWrites } from './skipped-writes.js';
 import { type LogOutline, outlineOf, type Stretch } from './stretches.js';
-import { visitRecords } from '../disk/log-records.js';
+import { visitRecords, markWords } from '../disk/log-records.js';
 import { type HistoryAnswer, type NotContained, notContained } from './history-answer.js';
 import { doubtsAboutOtherFiles } from './other-files.js';
 
@@ -233,8 +232,4 @@ function zxidBehind(
 ): string | null {
   const later = [...listing.files, ...stretches.map((stretch) => stretch.last)];
   return last !== null && later.some(({ zxid }) => zxid > last.zxid) ? zxidText(last.zxid + 1n) : null;
-}
-
-function markWords({ zxid, at }: TransactionMark): string {
-  return transactionWords({ zxid: zxidText(zxid), foundIn: 'log', at });
 }

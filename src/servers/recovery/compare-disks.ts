@@ -94,7 +94,7 @@ type SourceVerdict =
  */
 export function sourceAfterStop(agreed: RecoverySource, disks: readonly StoppedDisk[]): SourceVerdict {
   // The copy checks the last transaction of these sources.
-  if (agreed.kind === 'backup' || agreed.kind === 'folder' || agreed.before !== undefined)
+  if (agreed.kind === 'backup' || 'path' in agreed || agreed.before !== undefined)
     return { kind: 'as-agreed', source: agreed };
   const { host, last } = agreed;
   const facts = disks.find(({ disk }) => disk.host === host)?.facts;

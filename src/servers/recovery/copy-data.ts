@@ -11,6 +11,7 @@ import type { RecoverySource } from '../../planner/recovery/recovery.js';
 import { dataSizeWords, recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
 import type { CommandResult } from '../../remote/transport.js';
+import { broughtDisk } from '../brought/brought-disk.js';
 import { type DiskContent, partBytes } from '../disk/disk-content.js';
 import type { DiskFiles } from '../disk/disk-files.js';
 import { logHeader } from '../disk/formats/log-format.js';
@@ -21,7 +22,7 @@ import { hostScript } from '../read/host-script.js';
 import { knownServer } from '../site.js';
 import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
 import { PosixChecksum } from './posix-checksum.js';
-import { readFolder, readOnHost, sourceFacts } from './read-sources.js';
+import { readOnHost, sourceFacts, readPart } from './read-sources.js';
 import { type Sent, streamFile } from './stream-file.js';
 
 const beginCopyFile = shellFile(new URL('./shell/begin-copy.sh', import.meta.url));
@@ -40,7 +41,7 @@ export function diskWorkLimitMs(bytes: number): number {
   return 120_000 + bytes / 10_000;
 }
 
-/** The source with its files. `backup` is null for a folder on this machine. Its `script` defines `file_part`. */
+/** The source with its files. `backup` is null for a folder or an archive on this machine. Its `script` defines `file_part`. */
 interface OpenSource {
   readonly kind: 'open';
   readonly content: DiskContent;
@@ -53,10 +54,10 @@ export async function copyData(
   hosts: RecoveryHosts,
   source: RecoverySource,
   targets: readonly Address[],
-  { progress, pauseRequested }: Pick<TaskContext, 'progress' | 'pauseRequested'>,
+  { progress, pauseRequested, outputs }: Pick<TaskContext, 'progress' | 'pauseRequested' | 'outputs'>,
 ): Promise<Outcome> {
   const [opened, begun] = await Promise.all([
-    openSource(hosts, source),
+    openSource(hosts, source, outputs.recoveryChoice === undefined ? null : hosts.run),
     onEachHost(targets, (address) => runOn(hosts, address, beginCopyFile({}))),
   ]);
   if (opened.kind !== 'open') return opened;
@@ -67,7 +68,11 @@ export async function copyData(
     const reason = `${recoverySourceWords(source)} is not whole: ${facts.integrity.damage.reason}`;
     return failed(reason, 'begin another recovery, which shows what each source holds');
   }
-  if (facts?.last.zxid !== source.last.zxid) {
+  // Another file under the same name can end with the same zxid.
+  if (
+    facts?.last.zxid !== source.last.zxid ||
+    (facts.last.foundIn === 'log' && source.last.foundIn === 'log' && facts.last.at !== source.last.at)
+  ) {
     const reason = `${recoverySourceWords(source)} no longer ends with the transaction ${source.last.zxid}`;
     return failed(reason, 'find out who has changed these files');
   }
@@ -145,12 +150,18 @@ async function copyFile(
   return sent.kind === 'sent' && copied.kind !== 'done' ? copied : sent;
 }
 
-/** The disk of a survivor is read from the backup that this run has kept of it. So it outlasts its own replacement. */
-async function openSource(hosts: RecoveryHosts, source: RecoverySource): Promise<OpenSource | Outcome> {
+/** `kept`: the backup that this run has made of each disk, and that outlasts its replacement. Null before the stop. */
+async function openSource(
+  hosts: RecoveryHosts,
+  source: RecoverySource,
+  kept: string | null,
+): Promise<OpenSource | Outcome> {
   const unreadable = (reason: string): Outcome =>
     failed(`${recoverySourceWords(source)} can't be read: ${reason}`, 'correct the cause');
-  if (source.kind === 'folder') {
-    const content = await readFolder(hosts, source.path);
+  if ('path' in source) {
+    const disk = await broughtDisk(source.path, hosts.signal, hosts.say);
+    if (disk.kind === 'unknown') return failed(disk.reason, disk.remedy);
+    const content = await readPart(disk, source, hosts.say);
     if (content.kind === 'unknown') return unreadable(content.reason);
     return {
       kind: 'open',
@@ -160,12 +171,7 @@ async function openSource(hosts: RecoveryHosts, source: RecoverySource): Promise
     };
   }
   const { host } = source;
-  const content = await readOnHost(
-    hosts,
-    host,
-    source.kind === 'backup' ? source.run : hosts.run,
-    source.before,
-  );
+  const content = await readOnHost(hosts, host, source.kind === 'backup' ? source.run : kept, source);
   if (content.kind === 'unknown') return unreadable(content.reason);
   const script = ({ file, from, to }: FilePart): ShellPart =>
     filePartFile({ file: content.at.pathOf(file), from, to });

@@ -1,69 +1,83 @@
 // Finds the data that the operator has asked for, or says which choice the operator must make.
 
-import type { Failure } from '../../engine/contract/failure.js';
-import { type OfferedCommand, spell } from '../../engine/contract/next-command.js';
-import { type Ensemble, idOf, quorumOf } from '../../model/ensemble.js';
+import { spell } from '../../engine/contract/next-command.js';
+import { idOf, quorumOf, type Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
-import {
-  chooseDisk,
-  type DiskChoice,
-  rankedDisks,
-  isKeptDiskName,
-} from '../../planner/recovery/choose-disk.js';
-import type { Damage, Disk, Recovery, RecoverySource } from '../../planner/recovery/recovery.js';
-import { diskLine, recoverySourceWords, transactionWords } from '../../planner/recovery/recovery-wording.js';
-import { type DiskContent, strayRemedy } from '../disk/disk-content.js';
+import { chooseDisk, type DiskChoice, rankedDisks } from '../../planner/recovery/choose-disk.js';
+import type { Damage, Disk } from '../../planner/recovery/recovery.js';
+import { recoverySourceWords, transactionWords } from '../../planner/recovery/recovery-wording.js';
+import type { BackupManifest } from '../archive/manifest.js';
+import { broughtDisk } from '../brought/brought-disk.js';
+import { strayRemedy } from '../disk/disk-content.js';
+import { type FoundSource, type SourceCandidate, findMoment } from './find-moment.js';
 import type { AnsweringHost } from './host-state.js';
-import {
-  recoverCommandLine,
-  type RecoveryRequest,
-  type WantedSource,
-  withSource,
-} from './recovery-request.js';
-import { readFolder, type ReadingHosts, readOnHost, sourceFacts } from './read-sources.js';
+import { whyUnloadable } from './later-version.js';
+import { recoverCommandLine, type WantedSource, beforeZxid } from './recovery-request.js';
+import { type ReadingHosts, readOnHost, sourceFacts, readOnce } from './read-sources.js';
 import { findPassedOver, type PassedOver, holderWords } from './passed-over.js';
+import {
+  sourceOptions,
+  type SourceRefused,
+  diskOptions,
+  survivingDisks,
+  type SourceSearch,
+  backupOptions,
+  sourceRefusal,
+  sourceOption,
+} from './source-choices.js';
 
-type FoundSource =
-  | { readonly kind: 'found'; readonly source: RecoverySource; readonly content: DiskContent }
-  | { readonly kind: 'refused'; readonly failure: Failure };
-
-type Refused = Extract<FoundSource, { readonly kind: 'refused' }>;
+/** The places that fit the request, the best first. The others count only if that one does not reach back to a moment. */
+type Candidates = readonly [SourceCandidate, ...SourceCandidate[]];
 
 /** The source, and what other disks have beyond it. */
-export type CheckedSource = Exclude<FoundSource, Refused> & { readonly passedOver: readonly PassedOver[] };
-
-/** What the choice of a source depends on. `others`: the hosts that answer and are no survivors. They can have backups. */
-export interface SourceSearch {
-  readonly request: RecoveryRequest;
-  readonly members: Ensemble;
-  readonly survivors: readonly AnsweringHost[];
-  readonly others: readonly AnsweringHost[];
-  readonly leaders: Recovery['leaders'];
-}
+export type CheckedSource = FoundSource & {
+  readonly passedOver: readonly PassedOver[];
+  readonly manifest: BackupManifest | null;
+};
 
 /** Read-only. */
 export async function findSource(
   hosts: ReadingHosts,
   search: SourceSearch,
-): Promise<CheckedSource | Refused> {
-  const found = await findWanted(hosts, search);
+): Promise<CheckedSource | SourceRefused> {
+  const candidates = await findCandidates(hosts, search);
+  if ('kind' in candidates) return candidates;
+  const { before } = search.request.source;
+  const found =
+    before === undefined
+      ? latestData(search, candidates)
+      : await findMoment(hosts, search, candidates, before);
   if (found.kind !== 'found') return found;
   const { source } = found;
   if (source.integrity?.kind === 'damaged' && !search.request.overrides.includes('--allow-damaged-source'))
     return damagedSource(search, found, source.integrity.damage);
+  const [{ manifest = null }] = candidates;
+  const unloadable =
+    'path' in source
+      ? whyUnloadable(found.content, manifest?.zookeeper, hosts.cluster.zookeeper.version)
+      : null;
+  if (unloadable !== null)
+    return sourceRefusal(
+      search,
+      `${recoverySourceWords(source)} ${unloadable}`,
+      ['restore it to servers with the version that has written it'],
+      [],
+    );
   const passedOver = await findPassedOver(hosts, source, search.survivors);
   const rival = passedOver.find(({ kind }) => kind === 'other-history');
-  if (source.kind !== 'best-disk' || rival === undefined) return { ...found, passedOver };
+  if (source.kind !== 'best-disk' || rival === undefined) return { ...found, passedOver, manifest };
   const message = `the disk of ${source.host} ranks first, but ${holderWords(rival)} has another history: ${rival.reason}. So you must choose the disk`;
   const older = passedOver.flatMap((passed) => {
-    const part = { host: passed.host, before: passed.before ?? undefined };
+    const part = { host: passed.host, before: beforeZxid(passed.before) };
     if (passed.backup !== null)
-      return [option(search, { kind: 'backup', run: passed.backup, ...part }, `use ${holderWords(passed)}`)];
+      return [
+        sourceOption(search, { kind: 'backup', run: passed.backup, ...part }, `use ${holderWords(passed)}`),
+      ];
     return passed.before === null
       ? []
-      : [option(search, { kind: 'disk', ...part }, `use the older logs of ${passed.host}`)];
+      : [sourceOption(search, { kind: 'disk', ...part }, `use the older logs of ${passed.host}`)];
   });
-  return refusal(search, message, [], [...older, ...sourceOptions(search)]);
+  return sourceRefusal(search, message, [], [...older, ...sourceOptions(search)]);
 }
 
 const askMount =
@@ -72,9 +86,9 @@ const askMount =
 /** Names what is missing, and everything that the operator could use instead. */
 function damagedSource(
   search: SourceSearch,
-  { source, content }: Extract<FoundSource, { readonly kind: 'found' }>,
+  { source, content }: FoundSource,
   damage: Damage,
-): Refused {
+): SourceRefused {
   const { request } = search;
   const words = recoverySourceWords(source);
   const subject =
@@ -87,50 +101,85 @@ function damagedSource(
   const backups = backupOptions(search, source.kind === 'backup' ? source.run : undefined);
   const next = [
     ...(content.laterStrays.length > 0 ? [strayRemedy] : []),
-    ...(damage.kind === 'no-logs' ? [source.kind === 'folder' ? bothFolders : askMount] : []),
+    ...(damage.kind === 'no-logs' ? ['path' in source ? bothFolders : askMount] : []),
     ...(backups.length === 0
       ? [`no host that answers has ${source.kind === 'backup' ? 'another' : 'a'} backup`]
       : []),
-    ...(source.kind === 'folder' ? [] : [bringFolder]),
+    ...('path' in source ? [] : [bringFolder]),
   ];
   const whole = diskOptions(search, ({ kind }) => kind === 'data');
-  const disks = isOwnDisk ? disksOf(search) : [{ ...content.disk, host: words }, ...disksOf(search)];
-  return refusal(search, `${subject} ${damage.reason}`, next, [...whole, ...backups, accept], disks);
+  const disks = isOwnDisk
+    ? survivingDisks(search)
+    : [{ ...content.disk, host: words }, ...survivingDisks(search)];
+  return sourceRefusal(search, `${subject} ${damage.reason}`, next, [...whole, ...backups, accept], disks);
 }
 
-async function findWanted(hosts: ReadingHosts, search: SourceSearch): Promise<FoundSource> {
+function latestData(search: SourceSearch, [{ place, content }]: Candidates): FoundSource | SourceRefused {
+  const facts = sourceFacts(content);
+  if (facts !== null) return { kind: 'found', source: { ...place, ...facts }, content, notes: [] };
+  const message = `${recoverySourceWords(place)} has no usable data`;
+  return 'path' in place
+    ? sourceRefusal(
+        search,
+        message,
+        ['name a folder or an archive with the files snapshot.* and log.* of one server'],
+        [],
+        [content.disk],
+      )
+    : sourceRefusal(search, message, [], sourceOptions(search));
+}
+
+async function findCandidates(
+  hosts: ReadingHosts,
+  search: SourceSearch,
+): Promise<Candidates | SourceRefused> {
   const { source } = search.request;
   switch (source.kind) {
     case 'best-disk':
-      return bestDisk(search);
+      return servingDisks(search) ?? bestDisk(search);
     case 'disk':
-      return namedDisk(hosts, search, source);
+      return namedDisk(search, source.host);
     case 'backup':
       return findBackup(hosts, search, source);
     case 'folder':
-      return findFolder(hosts, search, source.path);
+    case 'file':
+      return findBrought(hosts, search, source.path);
   }
 }
 
-function bestDisk(search: SourceSearch): FoundSource {
+/** For a moment in the history that one quorum serves, the disk of each member that serves it will do. */
+function servingDisks({ request, survivors, leaders }: SourceSearch): Candidates | null {
+  const leader = survivors.find(({ address }) => address === leaders[0]?.host);
+  if (request.source.before === undefined || leader === undefined || leaders.length > 1) return null;
+  return [
+    diskCandidate(leader),
+    ...survivors.filter(({ service }) => service.mode === 'follower').map(diskCandidate),
+  ];
+}
+
+function diskCandidate({ address, content }: AnsweringHost): SourceCandidate {
+  return { place: { kind: 'disk', host: address }, content };
+}
+
+function bestDisk(search: SourceSearch): Candidates | SourceRefused {
   const { survivors, leaders } = search;
   if (leaders.length > 0) {
     const message = `a quorum serves (${formatList(leaders.map(({ host }) => host))} leads), so the recovery needs a named source for the data`;
     const next = [
       'to replace or rebuild members without an outage, use `succession apply` instead: see `succession status`',
     ];
-    return refusal(search, message, next, sourceOptions(search));
+    return sourceRefusal(search, message, next, sourceOptions(search));
   }
   const half = survivors.find(({ place }) => place.replacedBy !== '');
   if (half !== undefined) {
     const run = half.place.replacedBy;
     const message = `the recovery ${run} has ended while it replaced the data on ${half.address}, so the best disk can be gone`;
-    const kept = option(
+    const kept = sourceOption(
       search,
       { kind: 'backup', run, host: null },
       'use the best disk from before that recovery',
     );
-    return refusal(
+    return sourceRefusal(
       search,
       message,
       [`if you can, continue that recovery: ${spell({ kind: 'resume', run })}`],
@@ -140,19 +189,22 @@ function bestDisk(search: SourceSearch): FoundSource {
   const unmounted = withoutLogs(search);
   if (unmounted !== undefined) {
     const message = `${unmounted.address} can have the newest data, but ${unmounted.content.damage?.reason}. Is its disk mounted?`;
-    return refusal(search, message, [askMount], sourceOptions(search));
+    return sourceRefusal(search, message, [askMount], sourceOptions(search));
   }
   const choice = chooseDisk(survivors.map(({ content }) => content));
-  if (choice.kind === 'in-doubt') return refusal(search, doubtWords(choice), [], sourceOptions(search));
+  if (choice.kind === 'in-doubt') return sourceRefusal(search, doubtWords(choice), [], sourceOptions(search));
   const best = survivors.find(({ address }) => choice.kind === 'chosen' && address === choice.disk.host);
-  const facts = best && sourceFacts(best.content);
-  if (!facts)
-    return refusal(search, 'no host that answers has usable data', [bringFolder], backupOptions(search));
-  return {
-    kind: 'found',
-    source: { kind: 'best-disk', host: best.address, ...facts },
-    content: best.content,
-  };
+  if (best === undefined)
+    return sourceRefusal(
+      search,
+      'no host that answers has usable data',
+      [bringFolder],
+      backupOptions(search),
+    );
+  const { address: host, content } = best;
+  return [
+    { place: { kind: search.request.source.before === undefined ? 'best-disk' : 'disk', host }, content },
+  ];
 }
 
 /** A survivor without logs, unless a quorum of whole disks has every acknowledged write anyway. */
@@ -179,37 +231,23 @@ export function doubtWords({
 }
 
 const bothFolders =
-  'if the server had a dataLogDir, copy the files of both version-2 folders into one. A snapshot alone lacks all later writes, and can have parts of them';
+  'bring the files log.* too: a server with a dataLogDir has them in a second version-2 folder. A snapshot alone lacks all later writes, and can have parts of them';
 
 const bringFolder =
-  'if you have a copy of a version-2 folder, bring it to this machine and add --from-folder PATH';
+  'if you have an archive or a copy of a version-2 folder, bring it to this machine, and add --from-file FILE or --from-folder PATH';
 
-async function namedDisk(
-  hosts: ReadingHosts,
-  search: SourceSearch,
-  { host, before }: Extract<WantedSource, { readonly kind: 'disk' }>,
-): Promise<FoundSource> {
-  const whole = search.survivors.find(({ address }) => address === host)?.content;
-  const content = whole && before !== undefined ? await readOnHost(hosts, host, null, before) : whole;
-  if (content?.kind === 'unknown')
-    return refusal(search, `the disk of ${host} can't be read: ${content.reason}`, [], sourceOptions(search));
-  const facts = content && sourceFacts(content);
-  if (!facts) {
-    const message = `--from-disk names ${host}, which ${content === undefined ? 'is no surviving server of this ensemble' : `has no usable data${before === undefined ? '' : ` before ${before}`}`}`;
-    return refusal(search, message, [], sourceOptions(search));
-  }
-  return {
-    kind: 'found',
-    source: { kind: 'disk', host, ...facts, ...(before !== undefined && { before }) },
-    content,
-  };
+function namedDisk(search: SourceSearch, host: Address): Candidates | SourceRefused {
+  const named = search.survivors.find(({ address }) => address === host);
+  if (named !== undefined) return [diskCandidate(named)];
+  const message = `--from-disk names ${host}, which is no surviving server of this ensemble`;
+  return sourceRefusal(search, message, [], sourceOptions(search));
 }
 
 async function findBackup(
   hosts: ReadingHosts,
   search: SourceSearch,
   { run, host, before }: Extract<WantedSource, { readonly kind: 'backup' }>,
-): Promise<FoundSource> {
+): Promise<Candidates | SourceRefused> {
   const holders = [...search.survivors, ...search.others].filter(
     ({ address, place }) => place.backup.includes(run) && (host ?? address) === address,
   );
@@ -218,32 +256,30 @@ async function findBackup(
       host === null
         ? `no host that answers has a backup of run ${run}`
         : `${host} has no backup of run ${run}, or does not answer`;
-    return refusal(search, message, [bringFolder], backupOptions(search));
+    return sourceRefusal(search, message, [bringFolder], backupOptions(search));
   }
   const readings = await Promise.all(
-    holders.map(async ({ address }) => ({ address, reading: await readOnHost(hosts, address, run, before) })),
+    holders.map(async ({ address }) => ({ address, reading: await readOnHost(hosts, address, run) })),
   );
   const disks = readings.map(({ address, reading }): Disk =>
     reading.kind === 'read' ? reading.disk : { kind: 'unusable', host: address, reason: reading.reason },
   );
   const read = readings.flatMap(({ reading }) => (reading.kind === 'read' ? [reading] : []));
   const choice = chooseDisk(read);
-  const content = read.find(({ disk }) => choice.kind === 'chosen' && disk === choice.disk);
-  const facts = content && sourceFacts(content);
-  if (facts)
-    return {
-      kind: 'found',
-      source: {
-        kind: 'backup',
-        run,
-        host: content.disk.host,
-        ...facts,
-        ...(before !== undefined && { before }),
-      },
-      content,
-    };
+  const candidate = (content: SourceCandidate['content']): SourceCandidate => ({
+    place: { kind: 'backup', run, host: content.disk.host },
+    content,
+  });
+  // A disk whose newest files are unusable can still have an earlier moment.
+  const best = read.find(({ disk }) =>
+    choice.kind === 'chosen' ? disk === choice.disk : host !== null && before !== undefined,
+  );
+  if (best !== undefined) {
+    const peers = read.filter((other) => other !== best && other.highestEpoch === best.highestEpoch);
+    return [candidate(best), ...peers.map(candidate)];
+  }
   if (choice.kind !== 'in-doubt')
-    return refusal(
+    return sourceRefusal(
       search,
       `no backup of run ${run} has usable data`,
       [bringFolder],
@@ -251,74 +287,20 @@ async function findBackup(
       disks,
     );
   const options = rankedDisks(disks).map((disk) =>
-    option(search, { kind: 'backup', run, host: disk.host }, `use the backup on ${disk.host}`),
+    sourceOption(search, { kind: 'backup', run, host: disk.host }, `use the backup on ${disk.host}`),
   );
-  return refusal(search, `in the backups of run ${run}, ${doubtWords(choice)}`, [], options, disks);
+  return sourceRefusal(search, `in the backups of run ${run}, ${doubtWords(choice)}`, [], options, disks);
 }
 
-async function findFolder(hosts: ReadingHosts, search: SourceSearch, path: string): Promise<FoundSource> {
-  const content = await readFolder(hosts, path);
-  const next = [
-    'name a folder with the files snapshot.* and log.* of one server. If it had a dataLogDir, copy the files of both version-2 folders into one',
-  ];
-  if (content.kind === 'unknown')
-    return refusal(search, `the folder ${path} can't be read: ${content.reason}`, next, []);
-  const facts = sourceFacts(content);
-  if (facts === null)
-    return refusal(search, `the folder ${path} has no usable data`, next, [], [content.disk]);
-  return { kind: 'found', source: { kind: 'folder', path, ...facts }, content };
-}
-
-function option({ request }: SourceSearch, source: WantedSource, purpose: string): OfferedCommand {
-  return { command: recoverCommandLine(withSource(request, source)), purpose };
-}
-
-function disksOf({ survivors }: SourceSearch): readonly Disk[] {
-  return survivors.map(({ content }) => content.disk);
-}
-
-function diskOptions(search: SourceSearch, isOffered: (disk: Disk) => boolean): readonly OfferedCommand[] {
-  return rankedDisks(disksOf(search).filter(isOffered)).map(({ host }) =>
-    option(search, { kind: 'disk', host }, `give all servers the data of ${host}`),
-  );
-}
-
-function sourceOptions(search: SourceSearch): readonly OfferedCommand[] {
-  return [...diskOptions(search, () => true), ...backupOptions(search)];
-}
-
-/** So many backups fit on a screen beside the disks. */
-const shownBackups = 3;
-
-/** The newest backups. The name of a run begins with its time. */
-function backupOptions(search: SourceSearch, except?: string): readonly OfferedCommand[] {
-  const runs = new Set([...search.survivors, ...search.others].flatMap(({ place }) => place.backup));
-  const ofRuns = [...runs]
-    .filter((run) => run !== except && !isKeptDiskName(run))
-    .toSorted()
-    .toReversed()
-    .slice(0, shownBackups)
-    .map((run) =>
-      option(search, { kind: 'backup', run, host: null }, `go back to the data from before run ${run}`),
-    );
-  const kept = [...runs].filter((run) => run !== except && isKeptDiskName(run)).slice(0, shownBackups);
-  return [
-    ...ofRuns,
-    ...kept.map((run) => option(search, { kind: 'backup', run, host: null }, `use the kept ${run}`)),
-  ];
-}
-
-function refusal(
+async function findBrought(
+  { signal, say }: ReadingHosts,
   search: SourceSearch,
-  message: string,
-  next: readonly string[],
-  commands: readonly OfferedCommand[],
-  disks: readonly Disk[] = disksOf(search),
-): Refused {
-  const expected = 'one set of data that all servers can get';
-  const seen = disks.length === 0 ? ['no host with a server of this ensemble answers'] : disks.map(diskLine);
-  return {
-    kind: 'refused',
-    failure: { code: 'compare-disks', responsible: 'operator', message, seen, expected, next, commands },
-  };
+  path: string,
+): Promise<Candidates | SourceRefused> {
+  const disk = await broughtDisk(path, signal, say);
+  if (disk.kind === 'unknown') return sourceRefusal(search, disk.reason, [disk.remedy], []);
+  const content = await readOnce(disk, say);
+  if (content.kind === 'unknown')
+    return sourceRefusal(search, `${path} can't be read: ${content.reason}`, [], []);
+  return [{ place: { kind: disk.form, path }, content, manifest: disk.manifest }];
 }

@@ -6,7 +6,7 @@ import { addressesIn } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
 import { isUsable } from '../../planner/recovery/choose-disk.js';
-import type { Recovery } from '../../planner/recovery/recovery.js';
+import type { Recovery, PastMoment } from '../../planner/recovery/recovery.js';
 import { replacementsIn } from '../../planner/recovery/recovery-plan.js';
 import {
   recoverCommandLine,
@@ -49,12 +49,12 @@ export async function otherRecoveries(
   const replacing = tasks.find(({ kind }) => kind === 'replace-data');
   if (replacing === undefined) return [again(first.source)];
   const { source } = first;
-  const kept = (host: string, before?: string): WantedSource => ({ kind: 'backup', run, host, before });
+  const kept = (host: string, before?: PastMoment): WantedSource => ({ kind: 'backup', run, host, before });
   // Once a server has started, clients can have written to it. Then the present disks are newer than the source.
   const hasStarted = tasks.some(({ kind }) => kind === 'start-all');
   const sameData =
     'host' in recovery.source && source.kind !== 'backup'
-      ? kept(recovery.source.host, recovery.source.before)
+      ? kept(recovery.source.host, source.before)
       : source;
   const formerDisks = recovery.disks.flatMap((disk) =>
     isUsable(disk) && !lost.includes(disk.host)

@@ -5,12 +5,11 @@ import { isUsable } from '../../planner/recovery/choose-disk.js';
 import type { RecoverySource } from '../../planner/recovery/recovery.js';
 import type { DiskContent } from '../disk/disk-content.js';
 import { type DiskFiles, isSettled } from '../disk/disk-files.js';
-import { folderDisk } from '../disk/folder-disk.js';
 import { type HostDisk, hostDisk } from '../disk/host-disk.js';
 import { type DiskUnknown, readDisk, unknownBecause } from '../disk/read-disk.js';
 import { diskOwnerOf } from '../read/disk-site.js';
 import { backupSubfolder } from '../disk/backups.js';
-import { diskBefore } from '../disk/disk-before.js';
+import { diskBefore } from '../moment/disk-before.js';
 import { type SiteHosts, knownServer } from '../site.js';
 
 /** The hosts, and where the progress of a long reading goes. */
@@ -20,29 +19,30 @@ export interface ReadingHosts extends SiteHosts {
 
 export type ReadSource<Files extends DiskFiles> = DiskContent & { readonly kind: 'read'; readonly at: Files };
 
-/** The disk of a host, or with `run` its backup of that run. `before`: see `recover --before`. Read-only; never throws. */
+/** The part of a source that a plan keeps. */
+type KeptPart = Pick<RecoverySource, 'before' | 'cut'>;
+
+/** The disk of a host, or with `run` its backup of that run. Read-only; never throws. */
 export async function readOnHost(
   hosts: ReadingHosts,
   host: Address,
   run: string | null,
-  before?: string,
+  part: KeptPart = {},
 ): Promise<ReadSource<HostDisk> | DiskUnknown> {
   const owner = diskOwnerOf(knownServer(hosts.cluster, host));
   const disk = await hostDisk(hosts, owner, run === null ? '.' : backupSubfolder(run));
-  const part =
-    disk.kind === 'unknown' || before === undefined
-      ? disk
-      : await diskBefore(disk, BigInt(before)).catch(unknownBecause);
-  return part.kind === 'unknown' ? part : readOnce(part, hosts.say);
+  return disk.kind === 'unknown' ? disk : readPart(disk, part, hosts.say);
 }
 
-/** A folder of this machine. Never throws. */
-export async function readFolder(
-  { signal, say }: ReadingHosts,
-  path: string,
-): Promise<ReadSource<DiskFiles> | DiskUnknown> {
-  const disk = await folderDisk(path, signal);
-  return disk.kind === 'unknown' ? disk : readOnce(disk, say);
+/** Never throws. */
+export async function readPart<Files extends DiskFiles>(
+  disk: Files,
+  { before, cut }: KeptPart,
+  say: ReadingHosts['say'],
+): Promise<ReadSource<Files> | DiskUnknown> {
+  if (before === undefined) return readOnce(disk, say);
+  const snapshot = cut?.snapshot === null ? null : BigInt(cut?.snapshot ?? before);
+  return diskBefore(disk, BigInt(before), snapshot).then((part) => readOnce(part, say), unknownBecause);
 }
 
 /**
@@ -57,7 +57,7 @@ export function forgetReadings(): void {
   readings.clear();
 }
 
-async function readOnce<Files extends DiskFiles>(
+export async function readOnce<Files extends DiskFiles>(
   at: Files,
   say: ReadingHosts['say'],
 ): Promise<ReadSource<Files> | DiskUnknown> {

@@ -1,22 +1,19 @@
 // What the operator asks of `succession recover`, what a platform answers, and the command line for a request.
 
+import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
 import type { Failure } from '../../engine/contract/failure.js';
 import type { Address } from '../../model/ensemble.js';
 import { typedCommand } from '../../model/shell-word.js';
-import type { Recovery, RecoverySource } from '../../planner/recovery/recovery.js';
+import type { Recovery, RecoverySource, PastMoment } from '../../planner/recovery/recovery.js';
 import type { LostAndNew, RecoveryParts } from '../../planner/recovery/recovery-plan.js';
 
-/** The data that the operator asks for. A backup without a `host` is the best one that any host has. `before`: a zxid. */
-export type WantedSource =
+/** The data that the operator asks for. A backup without a `host` is the best one that any host has. */
+export type WantedSource = { readonly before?: PastMoment | undefined } & (
   | { readonly kind: 'best-disk' }
-  | { readonly kind: 'disk'; readonly host: Address; readonly before?: string | undefined }
-  | {
-      readonly kind: 'backup';
-      readonly run: string;
-      readonly host: Address | null;
-      readonly before?: string | undefined;
-    }
-  | { readonly kind: 'folder'; readonly path: string };
+  | { readonly kind: 'disk'; readonly host: Address }
+  | { readonly kind: 'backup'; readonly run: string; readonly host: Address | null }
+  | { readonly kind: 'folder' | 'file'; readonly path: string }
+);
 
 /** The options of `succession recover`. */
 export interface RecoveryRequest {
@@ -31,6 +28,8 @@ export interface RecoveryRequest {
 }
 
 export interface LocalHistory {
+  /** Where the members are now, and where they were before each finished run. */
+  readonly ensembles: readonly (readonly ServerPlace[])[];
   /** The hosts that unfinished runs have changed. The cluster file does not name their new members yet. */
   readonly changedHosts: readonly Address[];
   /** All runs on this cluster. No process works on them. */
@@ -59,16 +58,22 @@ export type RecoveryRefusal =
 
 /** The request that leads to this source. */
 export function wantedSourceOf(source: RecoverySource): WantedSource {
+  const before = beforeZxid(source.before);
   switch (source.kind) {
     case 'best-disk':
       return { kind: 'best-disk' };
     case 'disk':
-      return { kind: 'disk', host: source.host, before: source.before };
+      return { kind: 'disk', host: source.host, before };
     case 'backup':
-      return { kind: 'backup', run: source.run, host: source.host, before: source.before };
+      return { kind: 'backup', run: source.run, host: source.host, before };
     case 'folder':
-      return { kind: 'folder', path: source.path };
+    case 'file':
+      return { kind: source.kind, path: source.path, before };
   }
+}
+
+export function beforeZxid(zxid: string | null | undefined): PastMoment | undefined {
+  return zxid === null || zxid === undefined ? undefined : { kind: 'zxid', zxid };
 }
 
 /** The same request with further lost hosts. None of them can be a new member, or the source of the data. */
@@ -84,10 +89,13 @@ export function withFurtherGone(request: RecoveryRequest, lost: readonly Address
   };
 }
 
-/** The same request with another source. A consent to the damage of one source does not count for another. */
+/**
+ * The same request with another source, at the same moment unless `source` has the key `before`.
+ * A consent to the damage of one source does not count for another.
+ */
 export function withSource(request: RecoveryRequest, source: WantedSource): RecoveryRequest {
   const overrides = request.overrides.filter((option) => option !== '--allow-damaged-source');
-  return { ...request, source, overrides };
+  return { ...request, source: { before: request.source.before, ...source }, overrides };
 }
 
 /** The command line, without `--confirm`: the operator must first read what that command would lose. */
@@ -104,7 +112,7 @@ export function recoverCommandLine({
     ...gone.map((host) => ['--gone', host]),
     ...replacements.map(({ lost, added }) => ['--replace', `${lost}=${added}`]),
     sourceOptions(source),
-    'before' in source && source.before !== undefined ? ['--before', source.before] : [],
+    source.before === undefined ? [] : momentOptions(source.before),
     ...takesOver.map((run) => ['--take-over', run]),
     overrides,
   ];
@@ -120,6 +128,18 @@ function sourceOptions(source: WantedSource): readonly string[] {
     case 'backup':
       return ['--from-backup', source.run, ...(source.host === null ? [] : ['--from-disk', source.host])];
     case 'folder':
-      return ['--from-folder', source.path];
+    case 'file':
+      return [`--from-${source.kind}`, source.path];
+  }
+}
+
+function momentOptions(before: PastMoment): readonly string[] {
+  switch (before.kind) {
+    case 'zxid':
+      return ['--before', before.zxid];
+    case 'time':
+      return ['--before', new Date(before.at).toISOString()];
+    case 'deletion':
+      return ['--before-delete', before.path];
   }
 }

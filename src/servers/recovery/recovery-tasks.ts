@@ -3,7 +3,7 @@
 // 1. Mark each host with the name of the run, so that no second recovery can change it.
 // 2. Stop all survivors. None can start again by itself.
 // 3. Keep the files of each disk, compare the disks, and journal which data all servers get.
-// 4. Copy these data beside the data of each server. A backup does not change, so hosts get it before step 2.
+// 4. Copy these data beside the data of each server. Hosts get a backup or a past moment before step 2.
 // 5. Give each server the data, a much higher epoch and the new server list.
 // 6. Start the servers. All have the same data, so their order does not matter.
 
@@ -24,6 +24,7 @@ import { compareDisks } from './compare-disks.js';
 import { copyData, diskWorkLimitMs } from './copy-data.js';
 import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
 import { otherRecoveries, requestOf } from './other-recoveries.js';
+import { purgedSource } from './purged-source.js';
 import type { RecoverySite, SiteWork } from './recovery-site.js';
 import { leadersAmong } from './survey-result.js';
 
@@ -47,7 +48,8 @@ export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery
 
   const claim = change('claim-hosts', 'mark the hosts, so that no other recovery changes them', site.claim);
   const copy = change('copy-data', `copy the data to ${formatList(targets)}`, copySource);
-  const isSourceFixed = recovery.source.kind === 'backup' || recovery.source.kind === 'folder';
+  const { source } = recovery;
+  const isSourceFixed = source.kind === 'backup' || 'path' in source || source.cut !== undefined;
   const isCopiedEarly = isSourceFixed && site.copiesEarly;
   return {
     beforeRun: () => [claim, ...(isCopiedEarly ? [copy] : [])],
@@ -119,7 +121,7 @@ function readingTask(
 
 async function stopAll(site: RecoverySite, work: SiteWork): Promise<Outcome> {
   const { hosts, plan, recovery } = work;
-  const obstacle = await site.stopObstacle(work);
+  const obstacle = (await site.stopObstacle(work)) ?? (await purgedSource(site, work));
   if (obstacle !== null) return obstacle;
   // The operator has not agreed to replace data that clients use.
   if (recovery.leaders.length === 0) {

@@ -1,5 +1,6 @@
 // How the survey before a recovery ends, on hosts and on pods: with a refusal that shows the disks, or with what the plan stores.
 
+import { isOneEnsemble } from '../../cluster-file/cluster-identity.js';
 import type { Failure } from '../../engine/contract/failure.js';
 import {
   hostFault,
@@ -11,8 +12,9 @@ import {
 import { spell } from '../../engine/contract/next-command.js';
 import type { Ensemble } from '../../model/ensemble.js';
 import { epochOfZxid, maxRecoveryEpoch, recoveryEpoch } from '../../planner/recovery/choose-disk.js';
-import type { Recovery } from '../../planner/recovery/recovery.js';
+import type { Recovery, BackupOrigin } from '../../planner/recovery/recovery.js';
 import { diskLine } from '../../planner/recovery/recovery-wording.js';
+import type { BackupManifest } from '../archive/manifest.js';
 import type { AnsweringHost } from './host-state.js';
 import {
   type LocalHistory,
@@ -35,7 +37,7 @@ export interface SurveyFacts extends Pick<Recovery, 'gone' | 'leftOut' | 'leader
 /** `problems`: what the checks of the platform have found. Its hints become the notes. */
 export function surveyResult(
   {
-    source: { source, content, passedOver },
+    source: { source, content, passedOver, notes, manifest },
     survivors,
     gone,
     leftOut,
@@ -56,6 +58,7 @@ export function surveyResult(
   );
   const recovery = {
     source,
+    ...(manifest !== null && { origin: originOf(manifest, history) }),
     gone,
     survivors: survivors.map(({ address }) => address),
     leftOut,
@@ -70,11 +73,20 @@ export function surveyResult(
     kind: 'ready',
     recovery,
     notes: [
+      ...notes,
       ...passedOver.map(passedOverNote),
       ...new Set([content, ...survivors.map((host) => host.content)].flatMap(laterFileNotes)),
       ...hints.map(hintNote),
     ],
   };
+}
+
+function originOf(
+  { cluster, zookeeper, members, createdAt }: BackupManifest,
+  { ensembles }: LocalHistory,
+): BackupOrigin {
+  const isOtherCluster = !ensembles.some((ensemble) => isOneEnsemble(ensemble, members));
+  return { cluster, zookeeper, members: members.map(({ address }) => address), createdAt, isOtherCluster };
 }
 
 function laterFileNotes({ disk, laterFiles }: CheckedSource['content']): readonly string[] {

@@ -2,10 +2,13 @@
 // @module-tag long
 
 import { appendFileSync, cpSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createNode, deleteNode, readNode } from '../../../src/clients/zookeeper/client.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
+import { viewOf } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { run } from '../../support/commands/command.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 import { sshdMissing, testSshd } from '../../support/zookeeper/ssh-server.js';
@@ -48,7 +51,7 @@ test('a folder of the operator restores an ensemble that has lost every disk', a
 
   const without = await lab.command('recover', '--confirm', 'test');
   expect([without.status, without.err]).toEqual([5, expect.stringContaining('--from-folder PATH')]);
-  const empty = await lab.command('recover', '--from-folder', lab.home, '--confirm', 'test');
+  const empty = await lab.command('recover', '--from-folder', lab.dataOf('zk1'), '--confirm', 'test');
   expect([empty.status, empty.err]).toEqual([5, expect.stringContaining('has no usable data')]);
   await lab.recover('--from-folder', folder);
   await lab.expectNodes(members, '/before', 100);
@@ -123,3 +126,50 @@ test.skipIf(sshdMissing !== null)(
     ).toEqual([]);
   },
 );
+
+test('an archive restores new hosts and another cluster, and no server contacts the members of the archive', async () => {
+  const reconfigured = { version: '3.9', reconfig: true };
+  const first = await losingLab(members, ['zk4', 'zk5', 'zk6', 'zk7'], reconfigured);
+  await first.write('zk1', '/before', 20);
+  // The tree and the logs then have server lists.
+  finishedReport(await first.command('apply', '--replace', 'zk1=zk4', '--yes', '-o', 'json'));
+  const archive = join(first.home, 'first.tar.gz');
+  expect(await first.command('backup', archive)).toMatchObject({ status: 0 });
+  const lost = ['zk4', 'zk2', 'zk3'];
+  await first.emptyDisks(...lost);
+
+  const added = ['zk5', 'zk6', 'zk7'];
+  const moved = await first.recover(
+    '--from-file',
+    archive,
+    '--gone',
+    lost.join(),
+    '--replace',
+    'zk4=zk5,zk2=zk6,zk3=zk7',
+  );
+  expect(moved.recovery?.origin).toMatchObject({ isOtherCluster: false });
+  await first.expectNodes(added, '/before', 20);
+  await first.order('kill', ...added);
+
+  const contacts: string[] = [];
+  for (const { dial, ports } of ['zk1', ...lost].map((member) => viewOf(first.lab.cluster, member)))
+    for (const port of [ports.clientPort, ports.quorumPort, ports.electionPort]) {
+      const server = createServer((socket) => contacts.push(`${dial}:${port}`) && socket.destroy());
+      onTestFinished(() => void server.close());
+      await once(server.listen(port, dial), 'listening');
+    }
+  const others = ['a', 'b', 'c'];
+  const second = await losingLab(others, [], reconfigured);
+  expect((await second.command('recover', '--from-file', archive, '--dry-run')).out).toMatch(
+    /backup of another cluster: test, with zk/,
+  );
+  await second.recover('--from-file', archive);
+  // An empty member gets the transactions of the archive from its leader.
+  await second.emptyDisks('a');
+  await second.start('a');
+  await second.elect(1, ...others);
+  await second.expectNodes(others, '/before', 20);
+  const { value } = await second.on('a', (connection) => readNode(connection, '/zookeeper/config'));
+  expect(value.toString()).toContain(`=${viewOf(second.lab.cluster, 'a').dial}:`);
+  expect(contacts).toEqual([]);
+}, 400_000);

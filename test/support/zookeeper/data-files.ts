@@ -30,7 +30,10 @@ export function logFile(...records: readonly Buffer[]): Buffer {
   ]);
 }
 
-const tree = Buffer.from('ZKSN and a tree');
+/** These bytes with the seal of a snapshot. */
+export function sealed(...parts: readonly Buffer[]): Buffer {
+  return Buffer.concat([...parts, sumOf(Buffer.concat(parts)), Buffer.from('\0\0\0\u0001/')]);
+}
 
 /** It has the right checksum and the end of a complete snapshot, but no real tree. */
-export const completeSnapshot: Buffer = Buffer.concat([tree, sumOf(tree), Buffer.from('\0\0\0\u0001/')]);
+export const completeSnapshot: Buffer = sealed(Buffer.from('ZKSN and a tree'));

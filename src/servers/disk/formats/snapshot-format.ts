@@ -40,7 +40,8 @@ export async function scanSnapshot(name: string, chunks: AsyncIterable<Buffer>):
   return isRight ? { kind: 'snapshot', tail } : { kind: 'corrupt' };
 }
 
-function zlibCode(error: unknown): string | null {
+/** Null for an error that zlib has not raised. */
+export function zlibCode(error: unknown): string | null {
   return error instanceof Error && 'code' in error && String(error.code).startsWith('Z_')
     ? String(error.code)
     : null;
@@ -68,6 +69,13 @@ export function snapshotEnd(tail: Buffer): { readonly zxid: bigint; readonly dig
     };
   }
   return null;
+}
+
+/** The zxid at the end of a snapshot. From 3.9, one without a digest has it too. Null: it has none. */
+export function recordedZxid(tail: Buffer): bigint | null {
+  const at = tail.length - sealBytes - zxidPartBytes;
+  const zxid = snapshotEnd(tail)?.zxid ?? (endsWithSeal(tail, at) ? tail.readBigInt64BE(at) : 0n);
+  return zxid > 0n ? zxid : null;
 }
 
 /** The content of the snapshot with this name. Its ending names the compression (`SnapStream.getStreamMode`). */

@@ -13,6 +13,8 @@ export type ZnodeChange =
 
 /** From `ZooDefs.OpCode`. */
 const types = {
+  closeSession: -11,
+  createSession: -10,
   error: -1,
   create: 1,
   delete: 2,
@@ -20,10 +22,23 @@ const types = {
   setAcl: 7,
   multi: 14,
   create2: 15,
+  reconfig: 16,
   createContainer: 19,
   deleteContainer: 20,
   createTtl: 21,
 } as const;
+
+/** ZooKeeper's name for the type of a transaction, such as `setData`. */
+export function transactionKind(content: Buffer): string {
+  const type = transactionType(content);
+  if (type === types.create2) return 'create';
+  return Object.entries(types).find(([, known]) => known === type)?.[0] ?? `type ${type}`;
+}
+
+/** The changes that a client has asked for, without those of their parents' counters. */
+export function requestedChanges(content: Buffer): readonly ZnodeChange[] {
+  return znodeChanges(content).filter((change) => change.kind !== 'count' || change.counter !== 'children');
+}
 
 /** Empty for a transaction of another type, and for one of a version before 3.4. */
 export function znodeChanges(content: Buffer): readonly ZnodeChange[] {
@@ -82,12 +97,15 @@ function changesOf(type: number, body: Buffer): readonly ZnodeChange[] {
   }
 }
 
+/** The transactions that have created a znode, and have last changed its data and its children. */
+type ZnodeZxids = readonly [created: bigint, data: bigint, children: bigint];
+
 const maxPathBytes = 16 * 1024 ** 2;
 
 /** Calls `visit` for each znode of an uncompressed snapshot. Throws {@link FormatError} for other bytes. */
 export async function forEachZnode(
   window: ByteWindow,
-  visit: (path: string, counters: Readonly<Record<Counter, number>>) => void,
+  visit: (path: string, counters: Readonly<Record<Counter, number>>, zxids: ZnodeZxids) => void,
 ): Promise<void> {
   const int = async (): Promise<number> => (await window.take(4)).readInt32BE();
   const skipBytes = async (): Promise<void> => window.skip(await int());
@@ -110,6 +128,10 @@ export async function forEachZnode(
     await skipBytes();
     // The number of its access list, and `StatPersisted`.
     const stat = await window.take(68);
-    visit(path, { data: stat.readInt32BE(40), children: stat.readInt32BE(44), acl: stat.readInt32BE(48) });
+    visit(path, { data: stat.readInt32BE(40), children: stat.readInt32BE(44), acl: stat.readInt32BE(48) }, [
+      stat.readBigInt64BE(8),
+      stat.readBigInt64BE(16),
+      stat.readBigInt64BE(60),
+    ]);
   }
 }

@@ -3,6 +3,8 @@
 import { Readable } from 'node:stream';
 import { mastersIn } from '../../../../../src/operations/history/earlier-agents.js';
 import { viewOf } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
+import { BroughtError } from '../../../../../src/servers/brought/brought-file.js';
+import { manifestIn } from '../../../../../src/servers/brought/check-manifest.js';
 import { scanLog } from '../../../../../src/servers/disk/formats/log-format.js';
 import { scanSnapshot } from '../../../../../src/servers/disk/formats/snapshot-format.js';
 import { znodeChanges } from '../../../../../src/servers/disk/formats/znode-versions.js';
@@ -61,14 +63,40 @@ export const recoveryParsers: readonly Parser[] = [
     parse: (text) => znodeChanges(Buffer.from(text, 'latin1')),
   },
   {
-    name: 'the zxid of --before',
-    files: ['operations/recovery/recovery-fields'],
-    seeds: ['0x100000261', ' 0X3EB000000B5 '],
+    name: 'the moment of --before',
+    files: ['operations/recovery/past-moment'],
+    seeds: ['0x100000261', ' 0X3EB000000B5 ', '2026-12-27 14:05', '2026-12-27T14:05:30,123+01:00'],
     parse: (before) => {
       try {
         return sourceOf({ fromDisk: 'a', before });
       } catch (error) {
         if (error instanceof ProblemError) return false;
+        throw error;
+      }
+    },
+  },
+  {
+    name: 'the manifest of a backup',
+    files: ['servers/brought/check-manifest'],
+    seeds: [
+      JSON.stringify({
+        schema: 'succession.backup/1',
+        createdBy: 's',
+        createdAt: 1,
+        cluster: 'c',
+        platform: 'zookeeper',
+        zookeeper: '3.8.0',
+        members: [{ address: 'a', clientPort: 2181, route: '' }],
+        member: 'a',
+        last: { zxid: '0x3', foundIn: 'log', at: 1 },
+        files: [],
+      }),
+    ],
+    parse: (text) => {
+      try {
+        return manifestIn(text);
+      } catch (error) {
+        if (error instanceof BroughtError) return false;
         throw error;
       }
     },

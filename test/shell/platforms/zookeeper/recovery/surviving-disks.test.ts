@@ -59,7 +59,7 @@ function stoppedMembers(...logs: readonly [Files, Files]) {
         overrides: [],
         ...request,
       },
-      { changedHosts: [], runs: [], highestEpoch: 0 },
+      { ensembles: [], changedHosts: [], runs: [], highestEpoch: 0 },
     );
   const refusal = async (...given: Parameters<typeof survey>) => {
     const found = await survey(...given);

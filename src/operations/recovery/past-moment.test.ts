@@ -1,0 +1,33 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { pastMomentOf } from './past-moment.js';
+
+beforeEach(() => {
+  vi.stubEnv('TZ', 'Europe/Berlin');
+  return () => vi.unstubAllEnvs();
+});
+
+test.each([
+  ['2026-12-27 14:05', '2026-12-27T13:05Z', 'Europe/Berlin, UTC+01:00'],
+  [' 2026-07-01 4:05:06,789 ', '2026-07-01T02:05:06.789Z', 'Europe/Berlin, UTC+02:00'],
+  ['2026-12-27 14:05:30 utc', '2026-12-27T14:05:30Z', null],
+  ['2026-12-27T14:05:30.123456789-0530', '2026-12-27T19:35:30.123Z', null],
+])('--before %s', (typed, time, assumedZone) => {
+  expect(pastMomentOf(typed, undefined)).toEqual({ kind: 'time', at: Date.parse(time), assumedZone });
+});
+
+test.each([
+  ['14:05', 'no time'],
+  ['2026-02-30 14:05', 'no time'],
+  ['2026-12-27 14:05 CST', 'no time'],
+  ['100000261', 'no zxid'],
+  ['2026-03-29 02:30', 'never'],
+  ['2026-10-25 02:30', 'twice'],
+])('--before %s is refused', (typed, words) => {
+  expect(() => pastMomentOf(typed, undefined)).toThrow(words);
+});
+
+test('--before-delete takes one path from the root', () => {
+  expect(pastMomentOf(undefined, '/a//b/')).toEqual({ kind: 'deletion', path: '/a/b' });
+  expect(() => pastMomentOf(undefined, 'a')).toThrow('no path');
+  expect(() => pastMomentOf('0x1', '/a')).toThrow('combined');
+});

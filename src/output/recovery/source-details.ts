@@ -1,0 +1,61 @@
+// Where the source of a recovery comes from, and where its logs are cut.
+
+import { formatList, countWords } from '../../model/wording.js';
+import type { Plan } from '../../planner/plan.js';
+import { isLaterZxid } from '../../planner/recovery/choose-disk.js';
+import { pastMomentWords, timeWords } from '../../planner/recovery/recovery-wording.js';
+import type { Recovery, Cut } from '../../planner/recovery/recovery.js';
+import { section, span, type Block, type Section, paragraph, table } from '../text/document.js';
+
+/** Empty if the source has no manifest. */
+export function originBlocks(
+  plan: Pick<Plan, 'cluster' | 'zookeeper'>,
+  { origin }: Recovery,
+): readonly Block[] {
+  if (origin === undefined) return [];
+  const { cluster, zookeeper, members, createdAt, isOtherCluster } = origin;
+  const version =
+    zookeeper === plan.zookeeper
+      ? ''
+      : ` It had ZooKeeper ${zookeeper}, and these servers have ${plan.zookeeper}.`;
+  const taken = `taken at ${timeWords(createdAt)}.${version}`;
+  if (!isOtherCluster && cluster === plan.cluster)
+    return [paragraph(`It is a backup of this cluster, ${taken}`)];
+  const doubt =
+    cluster === plan.cluster
+      ? ' Its name is the same, but its members, or the way to them, are not those of your cluster file.'
+      : isOtherCluster
+        ? ''
+        : ' Its members have the addresses of these servers.';
+  return [
+    paragraph([
+      span('bad', 'It is a backup of another cluster'),
+      `: ${cluster}, with ${formatList(members)}, ${taken}${doubt} The servers get its znodes and their ACLs, but not its server list.`,
+    ]),
+  ];
+}
+
+/** `at least 12 later transactions, among them 9 writes to znodes`. Clients write on, and logs can have gaps. */
+export function givenUpCountWords({ givenUpTransactions, givenUpWrites }: Cut): string {
+  return `at least ${countWords(givenUpTransactions, 'later transaction')}, among them ${countWords(givenUpWrites, 'write')} to znodes`;
+}
+
+/** Empty if the recovery keeps all transactions of its source. */
+export function cutSections({ source: { cut, last } }: Recovery): readonly Section[] {
+  if (cut === undefined) return [];
+  const rows = [...cut.kept, ...cut.givenUp].map(({ zxid, at, kind, path, znodes }) => [
+    // After damage, the data end before the cut.
+    isLaterZxid(zxid, last.zxid) ? span('bad', 'given up') : 'kept',
+    zxid,
+    `${new Date(at).toISOString().slice(0, 10)} ${new Date(at).toISOString().slice(11, 23)}`,
+    kind,
+    znodes > 1 ? `${path} and ${znodes - 1} more` : (path ?? ''),
+  ]);
+  return section(
+    'Transactions around the cut',
+    paragraph(
+      `The whole tree goes back to before ${pastMomentWords(cut.moment)}. That gives up ${givenUpCountWords(cut)}.`,
+    ),
+    table(['', 'zxid', "leader's time (UTC)", 'kind', 'path'], rows),
+  );
+}

@@ -1,0 +1,31 @@
+// Autopurge can delete the files of a past moment while the operator reads the plan.
+
+import { failed } from '../../engine/contract/outcome.js';
+import type { Outcome } from '../../engine/contract/platform.js';
+import { newestFirst } from '../disk/disk-files.js';
+import { hostDisk } from '../disk/host-disk.js';
+import { diskOwnerOf } from '../read/disk-site.js';
+import { knownServer } from '../site.js';
+import type { SiteWork, RecoverySite } from './recovery-site.js';
+
+/** Null if the source has its snapshot, or has stopped already and so purges nothing. Read-only. */
+export async function purgedSource(
+  site: RecoverySite,
+  { hosts, recovery: { source } }: SiteWork,
+): Promise<Outcome | null> {
+  const snapshot = source.cut?.snapshot ?? null;
+  if (site.copiesEarly || source.kind !== 'disk' || snapshot === null) return null;
+  const disk = await hostDisk(
+    { ...hosts, transport: site.transport },
+    diskOwnerOf(knownServer(site.cluster, source.host)),
+  );
+  if (
+    disk.kind === 'unknown' ||
+    newestFirst(disk.listing.files, 'snapshot').some(({ zxid }) => zxid === BigInt(snapshot))
+  )
+    return null;
+  return failed(
+    `${source.host} no longer has the snapshot ${snapshot}, which that moment needs`,
+    'end this recovery with the rollback below, and repeat `succession recover`: another disk can still have it',
+  );
+}
