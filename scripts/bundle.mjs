@@ -28,7 +28,7 @@ const shared = [
   { by: /./, code: ['cli/main.ts'] },
   { by: /\/commands\/(?!completion|explain)|-cluster\.ts$/, code: ['cli/commands/status.ts'] },
   {
-    by: /\/commands\/(?:apply|approve|audit|init|lab|rehearse|resume|runs|watch)|-cluster\.ts$/,
+    by: /\/commands\/(?:apply|approve|audit|backup|init|lab|rehearse|resume|runs|watch)|-cluster\.ts$/,
     code: ['platforms/read-cluster.ts', 'platforms/zookeeper/live-cluster.ts'],
   },
 ];

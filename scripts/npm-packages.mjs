@@ -11,9 +11,12 @@ import { execute } from './jobs.mjs';
 export const buildPackages = [
   '@hono/node-server',
   'agent-base',
+  'b4a',
   'commander',
   'debug',
   'esbuild',
+  'events-universal',
+  'fast-fifo',
   'get-east-asian-width',
   'hono',
   'http-proxy-agent',
@@ -21,6 +24,9 @@ export const buildPackages = [
   'ms',
   'preact',
   'snappyjs',
+  'streamx',
+  'tar-stream',
+  'text-decoder',
   'yaml',
   'zod',
 ].map((name) => `node_modules/${name}`);

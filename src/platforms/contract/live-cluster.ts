@@ -18,6 +18,7 @@ import type { Checklist } from './checklist.js';
 import type { Transport } from '../../remote/transport.js';
 import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
 import type { NotifySettings } from '../../cluster-file/cluster-keys.js';
+import type { DiskSite } from '../../servers/history/served-history.js';
 import type { ClusterAgents, EarlierRuns } from './cluster-agents.js';
 import type { AddressAudit } from './address-audit.js';
 import type {
@@ -71,6 +72,8 @@ export interface LiveCluster {
   readonly notify: NotifySettings | null;
   /** For the lock and the write probe. */
   readonly reach: ClientReach;
+  /** Reaches the running members and their disks, for a backup. */
+  readonly disks: (signal: AbortSignal) => DiskSite;
   /** `plan`: the one whose steps the platform checks or takes. */
   platformFor(observers: readonly KnownObserver[], plan?: Plan): Platform;
   /** The tasks around the stages of a plan. */

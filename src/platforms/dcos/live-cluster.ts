@@ -80,6 +80,7 @@ function liveDcos(cluster: DcosCluster, completeFile: string, transport: Transpo
     membersKey: 'masters',
     notify: cluster.notify ?? null,
     reach: reachOver(transport),
+    disks: (signal) => masterSite(transport, signal),
     through: (wrap) => liveDcos(cluster, completeFile, wrap(transport)),
     platformFor: () => dcosPlatform({ cluster, transport }),
     runTasks: (plan) => dcosTasks({ cluster, transport }, plan),
@@ -118,23 +119,26 @@ function dcosServices({ cluster, transport }: DcosHosts): ClusterServices {
   };
 }
 
+function masterSite(transport: Transport, signal: AbortSignal): DiskSite {
+  const reach = reachOver(transport);
+  return {
+    transport,
+    signal,
+    reach,
+    observeService: (address) => observeService(address, clientPort, { signal, access: reach.access }),
+    ownerOf: masterDisk,
+    canRecover: false,
+  };
+}
+
 function dcosPlatform(hosts: DcosHosts): Platform {
   const { cluster, transport } = hosts;
   const version = clusterVersion(cluster);
   const mesos = mesosMasters(version, mesosAccess(hosts));
   const reach = reachOver(transport);
-  const observe: Platform['observeService'] = (address, signal) =>
-    observeService(address, reach.clientPort(address), { signal, access: reach.access });
-  const siteFor = (signal: AbortSignal): DiskSite => ({
-    transport,
-    signal,
-    reach,
-    observeService: (address) => observe(address, signal),
-    ownerOf: masterDisk,
-    canRecover: false,
-  });
+  const siteFor = (signal: AbortSignal): DiskSite => masterSite(transport, signal);
   return {
-    observeService: observe,
+    observeService: (address, signal) => siteFor(signal).observeService(address),
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
     examine: (request, signal) => examineMasters({ ...hosts, ...siteFor(signal) }, request),
     perform: (action, context) =>

@@ -23,6 +23,7 @@ import { type SetHosts, setHosts, withFurtherPods } from './observe/set-hosts.js
 import { podSite } from './recovery/pod-site.js';
 import { surveyPods } from './recovery/survey-pods.js';
 import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
+import { podDiskSite } from './actions/pod-disk-site.js';
 
 export const parseKubernetesFile: ParseFile = (text, fileName) => {
   const parsed = parseSetFile(text, fileName);
@@ -79,6 +80,7 @@ export function liveSet(described: SetCluster): LiveCluster {
     membersKey: 'kubernetes.statefulSet',
     notify: described.notify ?? null,
     reach,
+    disks: (signal) => podDiskSite(hosts, hosts.transport, signal),
     platformFor: (_, plan) => podPlatform(plan === undefined ? hosts : forPlan(hosts, plan)),
     runTasks: (plan) => {
       const recovery = recoveryOf(plan);

@@ -41,6 +41,8 @@ import { moveTasks } from './move/move-tasks.js';
 import { surveyMoves } from './move/survey-moves.js';
 import { reconfigurationTasks } from './reconfiguration/key-tasks.js';
 import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
+import { diskSiteOf } from '../../servers/read/disk-site.js';
+import { siteObserver } from '../../servers/read/site-observer.js';
 
 export const parseZookeeperFile: ParseFile = (text, fileName) => {
   const parsed = parseGivenFile(text, fileName);
@@ -102,6 +104,13 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
     membersKey: 'ensemble',
     notify: cluster.notify ?? null,
     reach: clientReach(cluster),
+    disks: (signal) => {
+      const reach = clientReach(cluster);
+      const { observeWithSettings } = siteObserver(cluster, transport, reach);
+      return diskSiteOf({ cluster, transport, signal }, reach, (address) =>
+        observeWithSettings(address, signal),
+      );
+    },
     platformFor: (observers) => zookeeperPlatform(cluster, transport, observers),
     runTasks: (plan, observers) => {
       const recovery = recoveryOf(plan);

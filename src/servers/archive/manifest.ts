@@ -22,7 +22,7 @@ export const manifestSchema = z.object({
   platform: text,
   /** The version of ZooKeeper. */
   zookeeper: text,
-  /** The voters. */
+  /** The voters. `isOneEnsemble` tells whether a cluster file means the same servers. */
   members: z.array(serverPlaceSchema).readonly(),
   /** The member whose files these are. */
   member: text,

@@ -1,0 +1,106 @@
+// `backup`: copies the data of a running ensemble into an archive.
+
+import { resolve } from 'node:path';
+import { Writable } from 'node:stream';
+import * as z from 'zod';
+import { withReachabilityMonitor } from '../clients/reachability-monitor.js';
+import { spell } from '../engine/contract/next-command.js';
+import type { SavedBackup } from '../output/recovery/backup-document.js';
+import type { ArchiveOutput, NoBackup } from '../servers/archive/take-backup.js';
+import { intoNewFile, intoStream } from './backup/archive-output.js';
+import { clusterFile, readClusterInOutage } from './cluster/cluster-file.js';
+import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
+import type { Operator } from './operator.js';
+import { type Failed, notAsExpected, refuseIfAborted } from './problem.js';
+import { version } from './version.js';
+
+const requestSchema = z.strictObject({
+  ...commonFields,
+  /** The cluster file. Default: `succession.yaml` in the current folder. */
+  cluster: lineSchema.optional(),
+  /** The path of a new file, or a stream. The caller ends the stream, and discards its content after a failure. */
+  file: z.union([lineSchema.min(1), z.instanceof(Writable)]),
+});
+
+export type BackupOptions = z.input<typeof requestSchema>;
+
+/** `saved`: the archive is whole, and has each write that was acknowledged before the call. */
+export type BackupOutcome = { readonly kind: 'saved'; readonly backup: SavedBackup } | Failed;
+
+/** Writes the snapshots and logs of one member as a tar.gz. It stops no server, and changes no znode. */
+export function backup(options: BackupOptions, operator: Operator = {}): Promise<BackupOutcome> {
+  return operate(requestSchema, options, operator, async (context, { cluster, file }) => {
+    const fill = (output: ArchiveOutput) => copyCluster(context, cluster, output);
+    const saved =
+      typeof file === 'string'
+        ? { ...(await intoNewFile(file, fill)), file: resolve(file) }
+        : { ...(await intoStream(file, context.signal, fill)), file: null };
+    return { kind: 'saved', backup: saved } as const;
+  });
+}
+
+async function copyCluster(
+  context: OperationContext,
+  named: string | undefined,
+  output: ArchiveOutput,
+): Promise<Omit<SavedBackup, 'file'>> {
+  const { signal, say, warn } = context;
+  const createdAt = Date.now();
+  const cluster = await withReachabilityMonitor(signal, (monitor) =>
+    readClusterInOutage(context, clusterFile(context, named), monitor),
+  );
+  const about = {
+    schema: 'succession.backup/1',
+    createdBy: `succession ${version}`,
+    createdAt,
+    cluster: cluster.name,
+    platform: cluster.platform,
+    zookeeper: cluster.zookeeperVersion,
+    members: cluster.ensemble.map(({ address }) => cluster.placeOf(address)),
+  } as const;
+  // Other users of the library do not load the code for tar.
+  const { takeBackup } = await import('../servers/archive/take-backup.js');
+  const end = await takeBackup({ site: cluster.disks(signal), about, output, say, warn });
+  if (end.kind !== 'written') {
+    refuseIfAborted(signal);
+    const [fault, ...remedy] = noBackupWords(end, spell({ kind: 'status' }, named));
+    throw notAsExpected(
+      `There is no backup: ${fault}.`,
+      ...[...end.seen, ...remedy].map((line) => `  ${line}`),
+    );
+  }
+  const { manifest, leftOut } = end;
+  const notes = [
+    ...leftOut.map(
+      (reason) =>
+        `On ${manifest.member}, ${reason}. The archive is whole without it, but can reach less far back.`,
+    ),
+    ...(cluster.services === null
+      ? []
+      : [
+          "The archive has only ZooKeeper's data, and nothing of Mesos' logs or of the other stores of the masters.",
+        ]),
+  ];
+  return { ...manifest, notes };
+}
+
+/** What has failed, and then what helps. */
+function noBackupWords({ kind }: NoBackup, status: string): readonly string[] {
+  switch (kind) {
+    case 'none-serves':
+      return [
+        'no member answers as leader or follower, so nothing shows which disk has all writes',
+        `To see whether the quorum is lost, and what helps: ${status}`,
+        'To keep the disks as they are, copy the folders version-2 of each member.',
+      ];
+    case 'two-ensembles':
+      return [
+        'two members lead, and both accept writes, so no disk has all of them',
+        `To see what helps: ${spell({ kind: 'explain', code: 'two-leaders' })}`,
+      ];
+    case 'none-whole':
+      return ['no member has given a whole copy', `To check the members and their disks: ${status} --deep`];
+    case 'broken-off':
+      return ['the copy has broken off', 'Discard what was written, and try again.'];
+  }
+}
