@@ -1,4 +1,6 @@
-// `npm run bench:recover [MEGABYTES] [ROUNDS]`: two of three hosts are lost. Measures the time from the start of
+// `npm run bench:recover [MEGABYTES] [ROUNDS] [backup|recovery]`. backup.ts has the first part.
+//
+// In the second part, two of three hosts are lost. Measures the time from the start of
 // `succession recover` to the first acknowledged write, beside a script that copies the same files to the same hosts
 // through this machine, and starts the servers. Both use a real sshd on loopback addresses.
 
@@ -19,15 +21,21 @@ import { localTransport } from '../../src/remote/local.js';
 import { quote } from '../../src/remote/quote.js';
 import { testLab } from '../../test/support/zookeeper/lab.js';
 import { testSshd } from '../../test/support/zookeeper/ssh-server.js';
+import { backupTable, secondsCell } from './backup.js';
 import { median, signal, sleep } from './measure.js';
 
-const [megabytes = 1000, rounds = 3] = process.argv.slice(2).map(Number);
+const [megabytes = 1000, rounds = 3] = process.argv.slice(2, 4).map(Number);
+const only = process.argv[4];
 const value = Buffer.from(Array.from({ length: 100_000 }, (_, index) => (index * 167) % 251));
 const nodes = megabytes * 10;
 const [lost, survivor, added] = [['zk1', 'zk2'], 'zk3', ['zk4', 'zk5']] as const;
 const succession = join(import.meta.dirname, '../../bin/succession');
 
 process.env['_JAVA_OPTIONS'] = '-Xmx2g';
+if (only !== 'recovery')
+  writeFileSync(1, `${markdownTable(await backupTable(megabytes, rounds)).join('\n')}\n\n`);
+if (only === 'backup') process.exit();
+
 const { home, lab, end } = await testLab([...lost, survivor], added, null, 2000, { idPolicy: 'explicit' });
 const { cluster, directory } = lab;
 const sshd = await testSshd([survivor, ...added].map((address) => viewOf(cluster, address).dial));
@@ -42,9 +50,6 @@ const folder = (address: string): string => quote(join(homeOf(address), 'data/ve
 
 const unpack = (address: string): string =>
   ssh(address, `mkdir -p ${folder(address)} && tar -xf - -C ${folder(address)}`);
-
-const cell = (times: readonly number[]): string =>
-  `${median(times).toFixed(1)} s (${times.map((time) => time.toFixed(1)).join(', ')})`;
 
 async function writeData(): Promise<void> {
   let written = 0;
@@ -150,8 +155,8 @@ try {
   }
   const row = [
     `${Math.round(partBytes(disk.needed) / 1e6)} MB`,
-    cell(byScript),
-    cell(byRecover),
+    secondsCell(byScript),
+    secondsCell(byRecover),
     (median(byRecover) / median(byScript)).toFixed(2),
   ];
   process.stdout.write(`${markdownTable([['files', 'script', 'recover', 'ratio'], row]).join('\n')}\n`);

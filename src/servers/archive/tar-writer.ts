@@ -10,6 +10,7 @@ export type WriteBytes = (chunk: Buffer) => Promise<void>;
 /** Begins the next file, which ends after so many `bytes`. `changedAt`: in ms since 1970. */
 export type BeginEntry = (path: string, bytes: number, changedAt: number) => WriteBytes;
 
+/** The fastest level: the longer a copy takes, the more likely a purge removes one of its files. */
 const gzipOptions = { level: 1, chunkSize: 256 * 1024 };
 
 /** Throws as `output` and `fill` do. The end of the gzip stream is then not written, so no program takes it for complete. */

@@ -2,6 +2,7 @@
 // @module-tag long
 
 import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { z } from 'zod';
@@ -12,6 +13,7 @@ import type { CommandEnd } from '../../support/commands/command.js';
 import { bootstrap, type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { innerProcess } from '../../support/dcos-lab/hosts-lab.js';
 import { figures } from '../../support/dcos-lab/lab-figures.js';
+import { checkedManifest } from '../../support/zookeeper/archives.js';
 
 const lacking = whyNoHosts();
 const masters = ['172.31.27.182', '172.31.27.57', '172.31.31.133'] as const;
@@ -58,6 +60,14 @@ function onLab(version: string, profile: 'coreos' | 'centos7'): void {
     lab = await dcosLab({ version, profile, masters, privateAgents, publicAgents, security: 'permissive' });
   });
   afterAll(() => lab.end());
+
+  test("a backup before it has only ZooKeeper's data, and says so", async () => {
+    const file = join(lab.home, 'zk.tar.gz');
+    const end = await lab.cli('backup', file);
+    expect(end.status, end.err).toBe(0);
+    expect(end.out).toContain("only ZooKeeper's data");
+    expect(checkedManifest(readFileSync(file)).platform).toBe('dcos');
+  });
 }
 
 async function rollsOutDespiteKill(name: string): Promise<void> {

@@ -1,7 +1,7 @@
 // Recovers ensembles that `succession` did not create, on real hosts: two of three machines lose their power for good.
 // @module-tag long
 
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { planSchema } from '../../../src/planner/plan.js';
@@ -15,6 +15,7 @@ import { secure } from '../../support/existing-ensembles/security.js';
 import { services } from '../../support/existing-ensembles/service-managers.js';
 import { finishedReport } from '../../support/zookeeper/lost-quorum.js';
 import { cases } from '../../support/all-cases.js';
+import { runTar } from '../../support/zookeeper/archives.js';
 
 const lacking = whyNoHosts();
 const hosts = ['10.77.0.11', '10.77.0.12', '10.77.0.13', '10.77.0.14', '10.77.0.15'] as const;
@@ -57,6 +58,10 @@ describe.skipIf(lacking !== null)(`on real hosts${lacking === null ? '' : ` (${l
         `java -cp '${debian.classPath}' org.apache.zookeeper.ZooKeeperMain -server ${host} ${command} 2>&1`,
       );
     await client(survivor, 'create /before precious');
+    const archive = join(folder, 'zk.tar.gz');
+    const backup = await lab.cli('backup', archive, '--cluster', file);
+    expect(backup.status, backup.err).toBe(0);
+    expect(String(runTar(readFileSync(archive), '-xO', 'version-2'))).toContain('precious');
 
     await Promise.all([first, second].map((host) => lab.order('kill', host)));
     const lost = ['--gone', `${first},${second}`, '--replace', `${first}=${fourth},${second}=${fifth}`];

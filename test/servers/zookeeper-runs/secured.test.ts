@@ -98,6 +98,9 @@ test('the lock needs a user that can create nodes, or a node of its own', async 
     reason: expect.stringMatching(/zookeeper\.credentialsFile.*\/succession.*security\.node/) as string,
   });
   await lock.disconnect();
+  // A backup needs no such user.
+  const backup = await run(lab.home, 'backup', join(folder, 'zk.tar.gz'), '--cluster', lab.lab.clusterFile);
+  expect(backup.status, backup.err).toBe(0);
   const credentialsFile = join(folder, 'credentials');
   await writeFile(credentialsFile, 'operator:secret-of-the-user\n', { mode: 0o600 });
   cluster = { ...cluster, zookeeper: { ...cluster.zookeeper, credentialsFile } };
