@@ -13,7 +13,7 @@ import {
   writes,
   zxid,
 } from '../../../test/support/zookeeper/history-files.js';
-import { folderDisk } from '../disk/folder-disk.js';
+import { broughtDisk } from '../brought/brought-disk.js';
 import { logHeader } from '../disk/formats/log-format.js';
 import { chooseParts } from './choose-parts.js';
 import type { WriteBytes } from './tar-writer.js';
@@ -71,7 +71,7 @@ async function backUp({ files, atCommit, atWait, atCopy, secondCommit = zxid(1, 
   const commits = [zxid(1, 0x50)];
   const parts = await chooseParts({
     list: async () => {
-      const disk = await folderDisk(folder, new AbortController().signal);
+      const disk = await broughtDisk(folder, new AbortController().signal);
       if (disk.kind === 'unknown') throw new Error(disk.reason);
       return disk;
     },
