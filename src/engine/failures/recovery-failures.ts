@@ -43,7 +43,7 @@ export const recoveryFailures = {
     evidence:
       'The epoch and the size of each disk, up to which transaction it is whole, and what is missing.',
     remedy: [
-      'Choose the data with `--from-disk HOST`, `--from-backup RUN` or `--from-folder PATH`. The message has the commands.',
+      'Choose the data with `--from-disk HOST`, `--from-backup RUN`, `--from-file FILE` or `--from-folder PATH`. The message has the commands.',
       'If no source is whole, `--allow-damaged-source` keeps the transactions before the damage.',
     ],
   },

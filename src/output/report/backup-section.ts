@@ -14,7 +14,7 @@ export function backupSection(report: RunReport): readonly Section[] {
   return report.purpose === 'apply' ? [...keptByStepsSection(report), ...runBackupSection(report)] : [];
 }
 
-/** One backup restores every member: see docs/how-to/recover-a-lost-quorum.md. */
+/** One backup restores every member: see docs/how-to/back-up-and-restore.md. */
 function runBackupSection(report: RunReport): readonly Section[] {
   const { tasks, lost, recovery } = report;
   const made = tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];

@@ -21,7 +21,6 @@ import { checkedManifest } from './check-manifest.js';
 import { folderFiles } from './folder-files.js';
 import { ScratchFile } from './scratch-file.js';
 import { serverFiles } from './server-files.js';
-import { unpackFile } from './unpack-file.js';
 
 export interface BroughtDisk extends DiskFiles {
   readonly kind: 'listed';
@@ -57,6 +56,8 @@ export async function broughtDisk(
     size: number,
     changedAt: number,
   ): Promise<BroughtDisk> => {
+    // Other commands do not load the code for tar.
+    const { unpackFile } = await import('./unpack-file.js');
     const bytes = untilStopped(chunks, signal, readingProgress(`${name}: unpacked`, size, say));
     try {
       return await diskOf(name, 'file', await unpackFile({ path: name, changedAt }, bytes, unpacked), signal);

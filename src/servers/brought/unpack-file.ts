@@ -3,7 +3,7 @@
 import { basename, normalize } from 'node:path/posix';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import type { Header } from 'tar-stream';
+import { extract, type Header } from 'tar-stream';
 import { invariant } from '../../model/invariant.js';
 import { parseFileName } from '../disk/disk-files.js';
 import { zlibCode } from '../disk/formats/snapshot-format.js';
@@ -73,7 +73,7 @@ async function unpackTar(
   chunks: AsyncIterable<Buffer>,
   scratch: ScratchFile,
 ): Promise<readonly BroughtFile[]> {
-  const entries = (await import('tar-stream')).extract();
+  const entries = extract();
   const source = Readable.from(chunks, { objectMode: false });
   let [readBytes, contentEnd] = [0, 0];
   source

@@ -53,7 +53,7 @@ export async function findDeletion(disk: DiskFiles, path: string): Promise<CutPl
     const gaps = starts.length > 1 ? ', but its logs have gaps' : '';
     return {
       kind: 'miss',
-      reason: `no transaction ${since} deletes ${path} or a znode below it${gaps}. Name the path without a client's chroot`,
+      reason: `no transaction ${since} deletes ${path} or a znode below it${gaps}. If the client has a chroot, put that before the path`,
     };
   }
   const [earlier] = seriesUpTo(
