@@ -33,7 +33,7 @@ export function backupVerificationDocument({
       ? 'It has no manifest, so nothing shows its cluster, or whether it has the last log of its server.'
       : `It is a backup of ${manifest.cluster} (ZooKeeper ${manifest.zookeeper}), taken from ${manifest.member} at ${timeWords(manifest.createdAt)}. All files have the checksums of its manifest.`;
   return {
-    title: `The backup ${file} is ${verdict}`,
+    title: `The backup in ${file} is ${verdict}`,
     blocks: compact([
       fault !== null && paragraph([span('bad', 'Fault'), `: ${fault.reason}.`]),
       last !== null &&

@@ -138,13 +138,10 @@ test('the plan counts what is given up, names an earlier try, and has no value',
   expect(await cut(files, { kind: 'deletion', path: '/b' })).toEqual(miss(/no transaction since 0x1 /));
 });
 
-test('a deletion whose session began before the logs is in doubt', async () => {
-  const filesWith = (first: string) => ({
-    'snapshot.5': snapshotWith({ '/a': {} }),
-    ...history(`${first}, 2 delete /a`, 6),
-  });
-  expect(await cut(filesWith('1 open'), deletion)).toMatchObject({
-    doubt: expect.stringContaining('begun earlier') as unknown,
-  });
-  expect(await cut(filesWith('2 open'), deletion)).toMatchObject({ doubt: null });
+test.each([
+  ['1 open', expect.stringContaining('begun earlier')],
+  ['2 open', null],
+])('a deletion is in doubt if its session began before the logs: %s', async (first, doubt: unknown) => {
+  const files = { 'snapshot.5': snapshotWith({ '/a': {} }), ...history(`${first}, 2 delete /a`, 6) };
+  expect(await cut(files, deletion)).toMatchObject({ doubt });
 });

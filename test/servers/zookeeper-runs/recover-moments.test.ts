@@ -29,7 +29,7 @@ async function modelledLab(version: string, seed: number) {
   for (const [index, member] of members.entries())
     appendFileSync(
       viewOf(lab.lab.cluster, member).configurationPath,
-      `\nsnapCount=100\npreAllocSize=64\nforceSync=no\n${index === 0 ? '' : `snapshot.compression.method=${index === 1 ? 'gz' : 'snappy'}`}\n`,
+      `\nautopurge.purgeInterval=0\nsnapCount=100\npreAllocSize=64\nforceSync=no\n${index === 0 ? '' : `snapshot.compression.method=${index === 1 ? 'gz' : 'snappy'}`}\n`,
     );
   await lab.start(...members);
   const kazoo = converse('/usr/bin/python3', [model, String(seed)]);
