@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { recover, type RecoverOptions } from './recover.js';
 
 /** Returns the problem of a request for a DC/OS cluster. */
-async function problemOf(options: RecoverOptions): Promise<readonly string[]> {
+async function problemOf(options: RecoverOptions, version = '1.13.9'): Promise<readonly string[]> {
   const home = mkdtempSync(join(tmpdir(), 'succession-recover-'));
   onTestFinished(() => rmSync(home, { recursive: true }));
   const cluster = join(home, 'dcos.yaml');
@@ -15,7 +15,7 @@ async function problemOf(options: RecoverOptions): Promise<readonly string[]> {
     schema: 'succession.cluster/1',
     name: 'west',
     platform: 'dcos',
-    dcos: { version: '1.13.9', variant: 'open' },
+    dcos: { version, variant: 'open' },
     bootstrap: { address: '192.0.2.9', directory: '/root/dcos', generator: 'dcos_generate_config.sh' },
     masters: ['192.0.2.1', '192.0.2.2', '192.0.2.3'],
   };
@@ -24,7 +24,7 @@ async function problemOf(options: RecoverOptions): Promise<readonly string[]> {
   return outcome.kind === 'failed' ? [outcome.problem.kind, outcome.message] : [outcome.kind];
 }
 
-test('on DC/OS it names the page about the other stores', async () => {
+test('on DC/OS with CockroachDB it names the page about the other stores', async () => {
   expect(await problemOf({ gone: ['192.0.2.1', '192.0.2.2'] })).toEqual([
     'not-as-expected',
     expect.stringContaining('docs/how-to/lost-quorum-on-dcos.md'),
@@ -39,4 +39,11 @@ test.each<[RecoverOptions, string]>([
   [{ fromBackup: '../version-2' }, 'not the name of a run'],
 ])('%j is bad input', async (options, words) => {
   expect(await problemOf(options)).toEqual(['bad-input', expect.stringContaining(words)]);
+});
+
+test('on DC/OS, new machines need the addresses of the lost masters', async () => {
+  expect(await problemOf({ gone: ['192.0.2.1'], replace: ['192.0.2.1=192.0.2.4'] }, '1.9.10')).toEqual([
+    'bad-input',
+    expect.stringContaining('the address of each lost master'),
+  ]);
 });

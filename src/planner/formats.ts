@@ -59,6 +59,11 @@ const features: readonly Feature[] = [
     name: 'an archive',
     isIn: (plan) => recoveriesIn(plan).some(({ source }) => source.kind === 'file'),
   },
+  {
+    version: 9,
+    name: '`mesosLogs`',
+    isIn: (plan) => recoveriesIn(plan).some(({ mesosLogs }) => mesosLogs !== undefined),
+  },
   // An earlier release would evict the pods.
   { version: 9, name: '`keepsPods`', isIn: keepsPods },
   { version: 9, name: '`halfDone` on pods', isIn: (plan) => hasPods(plan) && plan.halfDone !== undefined },

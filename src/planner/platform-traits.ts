@@ -132,8 +132,8 @@ export interface PlatformTraits {
   readonly capabilities: Capabilities;
   /** The work that the platform never does: why, and what to do instead. */
   readonly refusals?: Partial<Readonly<Record<RefusableWork, Pick<Fault, 'message' | 'remedy'>>>>;
-  /** Without the capability `recovery`: why, and the page that says what to do after a lost quorum. */
-  readonly lostQuorum?: { readonly reason: string; readonly page: string };
+  /** If a recovery takes no new addresses, and not every cluster: what it `needs`, why it refuses, and the page for both. */
+  readonly lostQuorum?: { readonly needs: string; readonly reason: string; readonly page: string };
   /** How long a step takes with its gate, in ms, if no earlier run measured it. */
   readonly stepMs: Readonly<Record<StepKind, number>>;
   /** How much longer a gate takes after an election, in ms. Absent: it is small beside `stepMs`. */

@@ -57,6 +57,8 @@ export interface Site<Host extends SiteHost = SiteHost> extends ServerTemplates 
   readonly hosts: readonly Host[];
   /** Connections from these addresses are not those of applications. */
   readonly ownClients?: readonly string[];
+  /** The folder for all kept disks. Absent: each is beside its data. */
+  readonly keptRoot?: string;
 }
 
 /** A site with hosts that scripts can reach. */
@@ -80,6 +82,7 @@ export interface ServerView {
   /** Null: unknown. */
   readonly workingDirectory: string | null;
   readonly container: ContainerName | null;
+  readonly keptRoot?: string;
   readonly commands: {
     readonly running: string;
     readonly enabled: string;
@@ -105,6 +108,7 @@ export function serverView(site: Site, address: Address): ServerView | undefined
     dataLogDirectory: fill(paths.dataLogDirectory ?? paths.dataDirectory),
     workingDirectory: paths.workingDirectory === undefined ? null : fill(paths.workingDirectory),
     container: paths.container ?? null,
+    ...(site.keptRoot !== undefined && { keptRoot: site.keptRoot }),
     commands: {
       running: fillTemplate(place, commands.running),
       enabled: fillTemplate(place, commands.enabled),

@@ -35,6 +35,8 @@ export interface Trouble {
   /** Commands that give up nothing, such as a plain `resume`. They come before a recovery. */
   readonly plain?: readonly OfferedCommand[];
   readonly canRecover: boolean;
+  /** `lostQuorum.needs` of the platform. */
+  readonly recoveryNeeds?: string | undefined;
   readonly clusterFile: string;
 }
 
@@ -114,6 +116,7 @@ function recoveries({
   lost,
   givenUp = [],
   canRecover,
+  recoveryNeeds,
   clusterFile,
 }: Trouble): readonly OfferedCommand[] {
   const reason =
@@ -122,7 +125,9 @@ function recoveries({
       : 'if too few members can start with their own data';
   if (!canRecover)
     return [offer({ kind: 'recover', lost: [] }, `${reason}, learn what a recovery needs`, clusterFile)];
-  const gone = [...givenUp, ...lost].filter(({ condition }) => condition === 'gone');
+  const gone =
+    recoveryNeeds === undefined ? [...givenUp, ...lost].filter(({ condition }) => condition === 'gone') : [];
+  const needs = recoveryNeeds === undefined ? '' : `. ${recoveryNeeds}`;
   const newHosts =
     gone.length === 0
       ? ''
@@ -130,7 +135,7 @@ function recoveries({
   return [
     offer(
       { kind: 'recover', lost: gone },
-      `${reason}, start anew from the disk with the newest data. The command shows its plan and asks first${newHosts}`,
+      `${reason}, start anew from the disk with the newest data. The command shows its plan and asks first${newHosts}${needs}`,
       clusterFile,
     ),
     offer({ kind: 'try-recovery', lost: gone }, 'to see only what that recovery would keep', clusterFile),

@@ -5,6 +5,7 @@ import { clientSessionsSchema } from './client-sessions.js';
 import { formerClientsSchema } from './connected-clients.js';
 import { agentsProgressSchema, dcosOutputsSchema } from './task-data-dcos.js';
 import { dataComparisonSchema, recoveryChoiceSchema } from '../../planner/recovery/recovery.js';
+import { mesosLogFateSchema } from '../../planner/recovery/mesos-logs.js';
 
 const address = z.string().min(1);
 const count = z.int().min(0);
@@ -92,6 +93,8 @@ export const taskOutputsSchema = z.object({
   authorityKey,
   /** The data and the epoch that a recovery gives to all servers. */
   recoveryChoice: recoveryChoiceSchema.optional(),
+  /** What a recovery does with the logs of the stopped Mesos masters. */
+  mesosLogs: z.array(mesosLogFateSchema).readonly().optional(),
   /** The sessions of applications at the last count. */
   clientSessions: clientSessionsSchema.optional(),
   /** The servers at the end of the run, as clients must name them. */

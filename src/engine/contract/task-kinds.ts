@@ -19,6 +19,7 @@ export const taskKinds = [
   'soak',
   // Only a recovery has these.
   'claim-hosts',
+  'install-masters',
   'stop-all',
   'keep-disks',
   'compare-disks',
@@ -74,6 +75,7 @@ export const taskTraits: Readonly<Record<TaskKind, TaskTraits>> = {
   // The runbook of DC/OS asks for one hour.
   soak: { estimateMs: 3_600_000 },
   'claim-hosts': { estimateMs: 1000 },
+  'install-masters': { estimateMs: 135_000 },
   'stop-all': { estimateMs: 2000 },
   'keep-disks': { estimateMs: 1000 },
   'compare-disks': { estimateMs: 1000 },

@@ -19,6 +19,16 @@ export const recoveryFailures = {
       'Let the other recovery finish. If it will not continue, add `--take-over RUN`.',
     ],
   },
+  'install-masters': {
+    meaning:
+      'A recovery has not installed DC/OS on a new machine. No master was stopped, and no data were changed.',
+    cause: 'The machine or the bootstrap node does not answer, or `dcos_install.sh` has failed.',
+    responsible: 'cluster',
+    evidence: 'The end of the output of `dcos_install.sh`.',
+    remedy: [
+      'Correct the cause, and resume. ZooKeeper and Mesos stay down on that machine until it has the data.',
+    ],
+  },
   'stop-all': {
     meaning: 'A recovery has not stopped all surviving servers. No data were changed.',
     cause: 'A stop command has failed, a host is lost, a gone host is back, or a quorum serves again.',
@@ -30,7 +40,7 @@ export const recoveryFailures = {
     meaning:
       'A survivor could not keep the files of its disk. All servers are stopped, and no data were changed.',
     cause:
-      'No space or no permission in `dataDir` or `dataLogDir`, or something has started the server again.',
+      'No space or no permission in `dataDir` or `dataLogDir`, or something has started the server again. On DC/OS also: a log of Mesos is unreadable, or has lost entries since you confirmed.',
     responsible: 'cluster',
     evidence: 'The output of the script on each host.',
     remedy: [resume, another],

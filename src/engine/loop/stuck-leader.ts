@@ -9,20 +9,20 @@ import type { Run } from '../run/run.js';
 import type { Memory } from './memory.js';
 
 /** For how long a gate of one stage waits before the first and the second restart. A leader usually works within a second. */
-const limitsMs = [10_000, 30_000];
+export const stuckLimitsMs = [10_000, 30_000];
 
 /** Undefined: the gate only waits. Before its first step, a stage has not caused the fault. */
 export function stuckLimitMs({ log }: Run, stage: Stage, { stuckIn }: Memory): number | undefined {
   const state = log.state();
   if (stepsTakenIn(state, stage).length === 0 && !isRollback(state)) return undefined;
-  return limitsMs[stuckIn.filter((number) => number === stage.number).length];
+  return stuckLimitsMs[stuckIn.filter((number) => number === stage.number).length];
 }
 
 /** The next gate shows the result. A failure: this process has lost the lock. */
 export function restartStuckLeader(
   run: Run,
   stage: Stage,
-  memory: Memory,
+  memory: Pick<Memory, 'stuckIn'>,
   host: Address,
 ): Promise<Failure | null> {
   return run.lock.guard(async ({ signal }) => {

@@ -186,13 +186,17 @@ function troubleIn(
   return { quorum: 'possible', lost, givenUp, run };
 }
 
-/** A platform without a recovery has its own page for a lost quorum, which `status` leads to. */
 function adviseRun(
   { plan, clusterFile }: RunState,
   trouble: Omit<Trouble, 'canRecover' | 'clusterFile'>,
 ): readonly OfferedCommand[] {
-  const canRecover = traitsOf(plan.platform).capabilities.recovery;
-  return trouble.quorum === 'lost' && !canRecover ? [] : advise({ ...trouble, canRecover, clusterFile });
+  const { capabilities, lostQuorum } = traitsOf(plan.platform);
+  return advise({
+    ...trouble,
+    canRecover: capabilities.recovery,
+    recoveryNeeds: lostQuorum?.needs,
+    clusterFile,
+  });
 }
 
 /** Such a run leaves nothing half done if it ends at once. */

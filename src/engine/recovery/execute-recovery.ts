@@ -9,7 +9,7 @@ import type { Expectation } from '../contract/expectation.js';
 import type { Failure } from '../contract/failure.js';
 import { offer } from '../contract/next-command.js';
 import type { Task } from '../contract/task.js';
-import { type GateResult, waitForGate } from '../gate/wait-for-gate.js';
+import { type GateResult, waitForGate, type GateWait } from '../gate/wait-for-gate.js';
 import { writing } from '../journal/journal.js';
 import { areWritesVerified, hasBegunToStop } from '../journal/run-state.js';
 import { describeHolder, heldLock, unanswered } from '../lock/held-lock.js';
@@ -18,6 +18,7 @@ import { withCauses } from '../observe/failure-causes.js';
 import { pausedBy, recordEnd, type Run, type RunEnd } from '../run/run.js';
 import { verifyWrites } from '../tasks/verify-writes.js';
 import { lockAfterStart } from './recovery-lock.js';
+import { restartStuckLeader, stuckLimitsMs } from '../loop/stuck-leader.js';
 
 /** A run whose `lock` relies on the marks on the hosts. It takes `clusterLock` for `holder` when a quorum serves. */
 export interface RecoveryRun extends Run {
@@ -61,7 +62,7 @@ async function withRollback(run: Run, failure: Failure): Promise<Failure> {
   return { ...failure, commands: [...(failure.commands ?? []), rollback] };
 }
 
-/** The task that stops the servers can also end before its first stop. Then no `myid` has the mark, and no pod is held. */
+/** The task that stops the servers can also end before its first stop. Then no `myid` has the mark, and no pod or master is held. */
 export async function hasStoppedServer({ log, platform, signal }: Run): Promise<boolean> {
   const state = log.state();
   const stop = state.tasks.find(({ kind }) => kind === 'stop-all');
@@ -148,7 +149,18 @@ async function untilChecked(run: RecoveryRun, locked: Run, stage: Stage): Promis
 /** A server reads all its data before it opens a port. This allows for 10 MB/s. */
 const loadMsPerByte = 1 / 10_000;
 
-function gate(run: Run, { ensemble }: Stage, holdMs: number): Promise<GateResult> {
+/** All Mesos masters start at once, so one can be elected before enough replicas vote. */
+async function gate(run: Run, stage: Stage, holdMs: number): Promise<GateResult> {
+  const stuckIn: number[] = [];
+  for (;;) {
+    const result = await untilAllWork(run, stage, { holdMs, stuckMs: stuckLimitsMs[stuckIn.length] });
+    if (result.kind !== 'failed' || result.stuckLeader === undefined) return result;
+    const failure = await restartStuckLeader(run, stage, { stuckIn }, result.stuckLeader);
+    if (failure !== null) return { ...result, failure };
+  }
+}
+
+function untilAllWork(run: Run, { ensemble }: Stage, wait: GateWait): Promise<GateResult> {
   const recovery = recoveryOf(run.log.state().plan);
   const members = addressesIn(ensemble);
   const expectation: Expectation = {
@@ -165,7 +177,7 @@ function gate(run: Run, { ensemble }: Stage, holdMs: number): Promise<GateResult
   const startMs = startGraceMs + (recovery?.source.bytes ?? 0) * loadMsPerByte;
   const { downMs, gateLimitMs } = run.settings;
   const settings = { ...run.settings, downMs: downMs + startMs, gateLimitMs: gateLimitMs + startMs };
-  return waitForGate({ ...run, settings }, () => expectation, { holdMs }, run.signal);
+  return waitForGate({ ...run, settings }, () => expectation, wait, run.signal);
 }
 
 /** Java can take this long to start on a busy host. */

@@ -21,12 +21,12 @@ export interface PlannedRecovery {
 /** Large disks take long to read. Each question to a host has a shorter limit of its own. */
 const surveyLimitMs = 24 * 3_600_000;
 
-/** Throws if the platform has no recovery. */
+/** Throws if the cluster has no recovery. */
 function requireRecoverable({ name, platform, recovery }: LiveCluster): SurveyRecovery {
   if (recovery !== null) return recovery;
   const { title, memberNoun, lostQuorum } = traitsOf(platform);
   throw notAsExpected(
-    `\`succession recover\` is for plain ZooKeeper ensembles, and ${name} is a cluster of ${title}. Nothing was changed.`,
+    `\`succession recover\` can't recover ${name}, a cluster of ${title}. Nothing was changed.`,
     ...(lostQuorum === undefined
       ? []
       : [`  ${lostQuorum.reason}`, `  Read ${lostQuorum.page} before you start or wipe a ${memberNoun}.`]),

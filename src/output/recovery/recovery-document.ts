@@ -25,6 +25,7 @@ import {
 } from '../text/document.js';
 import { clientSentences, damageSentences, isSourceDisk, neverStartSentences } from './recovery-warnings.js';
 import { originBlocks, cutSections } from './source-details.js';
+import { recoveredMastersSection } from './masters-section.js';
 
 /** `notes`: facts about the hosts. `next`: the command that starts the recovery. */
 export function recoveryDocument(
@@ -66,6 +67,7 @@ export function recoveryDocument(
           `All servers stop, and each keeps its present files as a backup. Then each gets the data, a much higher epoch and this server list. The data have ${dataSizeWords(source.bytes)}. Unfinished runs on this cluster end.`,
         ),
       ),
+      ...recoveredMastersSection(recovery),
       ...section('What clients will see', list(clientSentences(plan))),
       ...section('What must never start again', list(neverStartSentences(recovery))),
       ...(next === null ? [] : section(next.purpose, verbatim([next.command]))),

@@ -16,6 +16,7 @@ import { type Answer, type Fact, list, type Section, section } from '../text/doc
 import { diskTable } from './recovery-document.js';
 import { clientSentences, damageSentences, neverStartSentences } from './recovery-warnings.js';
 import { cutSections, givenUpCountWords } from './source-details.js';
+import { recoveredMastersSection } from './masters-section.js';
 
 /** The four answers of a report. `usualToDo`: the last answer as any other run would give it. */
 export function recoveryFacts(report: RunReport, recovery: Recovery, usualToDo: Answer): readonly Fact[] {
@@ -32,6 +33,8 @@ export function recoverySections(report: RunReport): readonly Section[] {
   const { recovery } = report;
   if (recovery === undefined) return [];
   const choice = choiceIn(report);
+  const mesosLogs = report.tasks.findLast(({ outputs }) => outputs.mesosLogs !== undefined)?.outputs
+    .mesosLogs;
   const hasReplaced = report.tasks.some(({ kind }) => kind === 'replace-data');
   return [
     ...(hasReplaced ? cutSections(recovery) : []),
@@ -42,6 +45,7 @@ export function recoverySections(report: RunReport): readonly Section[] {
           diskTable(choice.disks, choice.source),
           list(damageSentences(choice)),
         )),
+    ...(hasReplaced ? recoveredMastersSection({ mesosLogs }) : []),
     ...(hasReplaced ? section('What clients see', list(clientSentences(report))) : []),
     ...(hasReplaced ? section('What must never start again', list(neverStartSentences(recovery))) : []),
   ];

@@ -84,6 +84,7 @@ function keptByRecoverySection(
 
 function keptByStepsSection({ keptDisks = [], clusterFile, platform }: RunReport): readonly Section[] {
   if (keptDisks.length === 0) return [];
+  const { capabilities, lostQuorum } = traitsOf(platform);
   return section(
     'Kept disks',
     ...keptDisks.map(({ host, folder, logFolder, history, reason }) =>
@@ -91,7 +92,7 @@ function keptByStepsSection({ keptDisks = [], clusterFile, platform }: RunReport
         `The disk of ${host} ${history === 'other' ? 'had' : 'can have had'} writes that the ensemble lacks: ${reason}. Its files are in ${formatList([folder, logFolder ?? []].flat())}, and no later run deletes them.`,
       ),
     ),
-    ...(traitsOf(platform).capabilities.recovery
+    ...(capabilities.recovery
       ? [
           paragraph('To give them to all servers, in place of the present data (the command asks first):'),
           verbatim(
@@ -99,6 +100,7 @@ function keptByStepsSection({ keptDisks = [], clusterFile, platform }: RunReport
               spell({ kind: 'restore-backup', run: name, host, before }, clusterFile),
             ),
           ),
+          ...(lostQuorum === undefined ? [] : [paragraph(`${lostQuorum.needs}.`)]),
         ]
       : []),
     paragraph('When you no longer need them, free their space:'),

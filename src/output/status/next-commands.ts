@@ -43,7 +43,7 @@ function repairCommands(
     ({ id, address, mode, idle }) =>
       (mode === null || idle === true) && (id !== null || listed.includes(address)),
   );
-  const { capabilities, refusals } = traitsOf(platform);
+  const { capabilities, refusals, lostQuorum } = traitsOf(platform);
   const silent =
     refusals?.replacement === undefined ? missing.filter(isSilent).map(({ address }) => address) : [];
   const gone = silent.map((address): LostMember => ({ address, condition: 'gone' }));
@@ -53,7 +53,12 @@ function repairCommands(
   const ofRun = runCommands(status, isBroken, clusterFile);
   // A run can stop members on purpose, and nothing else must change them meanwhile.
   if (openRun !== undefined && hasRunProcess(openRun)) return ofRun;
-  const about = { findings, canRecover: capabilities.recovery, clusterFile };
+  const about = {
+    findings,
+    canRecover: capabilities.recovery,
+    recoveryNeeds: lostQuorum?.needs,
+    clusterFile,
+  };
   const mayResize =
     capabilities.replicas && run === null && openRun === undefined && !findings.some(hasOtherHistory);
   const ofResize = mayResize ? resizeCommands(resizeSeen(status), clusterFile) : [];

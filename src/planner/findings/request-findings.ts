@@ -160,7 +160,7 @@ function lostQuorumRemedy({ down = [], gone = [], change, platform }: PlanReques
   const recovery =
     lostQuorum === undefined
       ? `start anew from the best disk: \`${['succession recover', ...options].join(' ')}\``
-      : `read ${lostQuorum.page}`;
+      : `start anew from the best disk: \`succession recover\`. ${lostQuorum.needs}: see ${lostQuorum.page}`;
   return canStart
     ? `Start at least ${missing} of them with their data, then plan again. ${emptyQuorumWarning} If that is impossible, ${recovery}.`
     : `${capital(recovery)}. ${emptyQuorumWarning}`;

@@ -1,6 +1,7 @@
 // What the plan of a recovery stores: the hosts that are lost, the disks that survived, and the data that it keeps.
 
 import * as z from 'zod';
+import { mesosLogFateSchema } from './mesos-logs.js';
 
 const address = z.string().min(1);
 const addresses = z.array(address).readonly();
@@ -169,6 +170,9 @@ export const recoverySchema = z.object({
   highestEpoch: count,
   /** Unfinished recoveries that this one replaces. */
   takesOver: z.array(runNameSchema).readonly(),
+  /** Only on DC/OS: the machines on which the run installs it, and what becomes of each log of Mesos. */
+  installs: addresses.optional(),
+  mesosLogs: z.array(mesosLogFateSchema).readonly().optional(),
   /** When the hosts were read, in ms since 1970. */
   observedAt: z.number().min(0),
 });

@@ -16,7 +16,7 @@ import { supervisedSettings } from '../../engine/contract/settings.js';
 import { sameEnsemble, sortedEnsemble } from '../../model/ensemble.js';
 import { editDocument } from '../../cluster-file/cluster-document.js';
 import { serverPlace } from '../../cluster-file/cluster-identity.js';
-import type { ClusterServices, LiveCluster, ParseFile } from '../contract/live-cluster.js';
+import type { ClusterServices, LiveCluster, ParseFile, SurveyRecovery } from '../contract/live-cluster.js';
 import { transportFor } from '../../servers/connections/transport-for.js';
 import { openAgents } from './tasks/agents/later-round.js';
 import { auditCluster } from './tasks/audit/audit-cluster.js';
@@ -34,6 +34,10 @@ import { clientPort } from './master-ports.js';
 import type { DiskSite } from '../../servers/history/served-history.js';
 import { guardDisk } from '../../servers/keep/guard-disk.js';
 import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
+import { recoveryTasks } from '../../servers/recovery/recovery-tasks.js';
+import { masterRecoverySite } from './recovery/master-site.js';
+import { canRecoverMasters, surveyMasters } from './recovery/survey-masters.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
@@ -67,6 +71,15 @@ function reachOver(transport: Transport): ClientReach {
 
 function liveDcos(cluster: DcosCluster, completeFile: string, transport: Transport): LiveCluster {
   const version = clusterVersion(cluster);
+  const surveyRecovery: SurveyRecovery = async (request, history, signal, say) => {
+    const survey = await surveyMasters(
+      { cluster, transport, signal, say },
+      live.platformFor([]),
+      request,
+      history,
+    );
+    return survey.kind === 'ready' ? { ...survey, cluster: live } : survey;
+  };
   const live: LiveCluster = {
     name: cluster.name,
     platform: 'dcos',
@@ -80,14 +93,19 @@ function liveDcos(cluster: DcosCluster, completeFile: string, transport: Transpo
     membersKey: 'masters',
     notify: cluster.notify ?? null,
     reach: reachOver(transport),
-    disks: (signal) => masterSite(transport, signal),
+    disks: (signal) => masterSite({ cluster, transport }, signal),
     through: (wrap) => liveDcos(cluster, completeFile, wrap(transport)),
     platformFor: () => dcosPlatform({ cluster, transport }),
-    runTasks: (plan) => dcosTasks({ cluster, transport }, plan),
+    runTasks: (plan) => {
+      const recovery = recoveryOf(plan);
+      if (recovery === null) return dcosTasks({ cluster, transport }, plan);
+      const site = masterRecoverySite({ cluster, transport }, live.platformFor([]), recovery);
+      return recoveryTasks(site, plan, recovery, live.settingsFor(plan).gateLimitMs);
+    },
     services: dcosServices({ cluster, transport }),
     agents: (earlier, signal) => openAgents({ cluster, transport, signal }, earlier),
     clients: null,
-    recovery: null,
+    recovery: canRecoverMasters(cluster) ? surveyRecovery : null,
     moves: null,
     settingsFor: (plan) => ({
       ...supervisedSettings(tickMs, plan.expected.unavailableMs),
@@ -119,7 +137,7 @@ function dcosServices({ cluster, transport }: DcosHosts): ClusterServices {
   };
 }
 
-function masterSite(transport: Transport, signal: AbortSignal): DiskSite {
+function masterSite({ cluster, transport }: DcosHosts, signal: AbortSignal): DiskSite {
   const reach = reachOver(transport);
   return {
     transport,
@@ -127,7 +145,7 @@ function masterSite(transport: Transport, signal: AbortSignal): DiskSite {
     reach,
     observeService: (address) => observeService(address, clientPort, { signal, access: reach.access }),
     ownerOf: masterDisk,
-    canRecover: false,
+    canRecover: canRecoverMasters(cluster),
   };
 }
 
@@ -136,7 +154,7 @@ function dcosPlatform(hosts: DcosHosts): Platform {
   const version = clusterVersion(cluster);
   const mesos = mesosMasters(version, mesosAccess(hosts));
   const reach = reachOver(transport);
-  const siteFor = (signal: AbortSignal): DiskSite => masterSite(transport, signal);
+  const siteFor = (signal: AbortSignal): DiskSite => masterSite(hosts, signal);
   return {
     observeService: (address, signal) => siteFor(signal).observeService(address),
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),

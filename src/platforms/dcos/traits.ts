@@ -61,7 +61,8 @@ export const dcosTraits: PlatformTraits = {
   zookeeper: '3.4.8',
   lostQuorum: {
     reason:
-      "Mesos' replicated log and the databases on the masters have quorums of their own, which need their own recovery.",
+      'Its masters have CockroachDB or etcd. These have quorums of their own, which need their own recovery.',
+    needs: 'It needs a machine at the address of each master, and a DC/OS without CockroachDB and etcd',
     page: 'docs/how-to/lost-quorum-on-dcos.md',
   },
   // Exhibitor configures ZooKeeper and restarts it.
@@ -72,7 +73,7 @@ export const dcosTraits: PlatformTraits = {
     restartOptions: false,
     configurationRollOut: true,
     revertServerList: false,
-    recovery: false,
+    recovery: true,
     moves: false,
     replicas: false,
     editableServerList: false,

@@ -68,6 +68,9 @@ const listingSchema = z.object({
   /** `dataDir` and `dataLogDir` on the host. */
   dataFolder: printed.text,
   logFolder: printed.text,
+  /** The folders of a backup that is not below these two. */
+  dataPlace: printed.text.optional(),
+  logPlace: printed.text.optional(),
 });
 
 /** A server whose disk can be read. */
@@ -84,6 +87,8 @@ export interface HostDisk extends DiskFiles {
   readonly kind: 'listed';
   readonly dataFolder: string;
   readonly logFolder: string;
+  /** The folders that have the listed `version-2`: the two above, or those of the backup. */
+  readonly places: { readonly data: string; readonly log: string };
   /** The backups on that host, the oldest first. `isKept`: it is a kept disk. `givenUp`: the content of its file `given-up`. */
   readonly backups: readonly {
     readonly name: string;
@@ -118,21 +123,25 @@ export async function hostDisk(
   const { dataFolder, logFolder, absentLogs } = answer;
   const used = answer.file.flat();
   const isOwn = subfolder === '.';
-  const pathIn = (data: string, log: string) => (file: DiskFile) =>
-    `${file.kind === 'log' ? log : data}/${isOwn ? '' : `${subfolder}/`}version-2/${file.name}`;
-  const pathOf = pathIn(dataFolder, logFolder);
+  const below = isOwn ? '' : `/${subfolder}`;
+  const places = {
+    data: answer.dataPlace ?? `${dataFolder}${below}`,
+    log: answer.logPlace ?? `${logFolder}${below}`,
+  };
+  const pathOf = pathIn(places);
   // The account of a server can't read its backups.
   const asServer = isOwn && answer.isRunning;
   const shell = {
     ...owner,
     script: (...parts: readonly ShellPart[]) => owner.script(asServer ? [] : 'pid=', parts),
   };
-  const pathForJava = asServer ? pathIn(owner.paths.data, owner.paths.log) : pathOf;
+  const pathForJava = asServer ? pathIn(owner.paths) : pathOf;
   return {
     kind: 'listed',
     name: owner.address,
     dataFolder,
     logFolder,
+    places,
     backups: answer.backup.flatMap(backupIn),
     pathOf,
     listing: {
@@ -161,6 +170,10 @@ export async function hostDisk(
         { onBytes, timeoutMs: readingLimitMs(sizeOf(files)) },
       ),
   };
+}
+
+function pathIn({ data, log }: HostDisk['places']): HostDisk['pathOf'] {
+  return (file) => `${file.kind === 'log' ? log : data}/version-2/${file.name}`;
 }
 
 /** Empty for a folder that `recover --from-backup` could not name. */

@@ -42,6 +42,8 @@ export type HistoryPorts = Omit<DiskSite, 'ownerOf'>;
 
 /** What the operator can do about writes that the leader lacks. */
 function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: OtherData): Remedy {
+  if (!ports.canRecover && backup !== null)
+    return `if the served data are right, move such backups out of ${backupsFolder}. Otherwise read docs/how-to/lost-quorum-on-dcos.md`;
   if (!ports.canRecover)
     return `do not restart or wipe ${host}, and read docs/how-to/lost-quorum-on-dcos.md. If the served data are right, let \`apply\` go on with --give-up-disk ${host}`;
   const commands =
@@ -198,8 +200,7 @@ async function backupFindings(
       'repeat the command, or check that folder',
     ),
   ];
-  const subfolder = backupSubfolder(name);
-  const disk = await hostDisk(ports, owner, subfolder);
+  const disk = await hostDisk(ports, owner, backupSubfolder(name));
   if (disk.kind === 'unknown') return notRead(disk.reason);
   const history = await served();
   const present = history.kind === 'served' ? (history.disks[0] ?? own) : own;
@@ -211,7 +212,7 @@ async function backupFindings(
   const answer = await compareHistory({ disk, mayBeAhead: false, ...question });
   if (answer.kind === 'unread') return notRead(answer.reason);
   if (answer.kind !== 'other-history') return [];
-  const seen = `the ensemble has begun anew or gone back, and the backup ${disk.dataFolder}/${subfolder} on ${host} has its former data: ${answer.reason}`;
+  const seen = `the ensemble has begun anew or gone back, and the backup ${disk.places.data} on ${host} has its former data: ${answer.reason}`;
   const data = { host, backup: name, before: answer.before ?? undefined };
   return [memberFinding('former-data', null, seen, chooseDataRemedy(search, data))];
 }

@@ -3,6 +3,7 @@
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
 import { logErrorsLibrary, serverLibrary } from '../host/shell-report.js';
 import type { ServerView } from '../site.js';
+import { quote } from '../../remote/quote.js';
 
 const hostFile = shellFile(new URL('./shell/host.sh', import.meta.url), [
   'configuration',
@@ -28,7 +29,7 @@ export const removedMark = ' (removed from the ensemble by succession)';
 
 /** The script that runs `parts` after host.sh, which finds the files and the process of the host's server. */
 export function hostScript(host: ServerView, ...parts: readonly ShellPart[]): string {
-  const { container } = host;
+  const { container, keptRoot } = host;
   const start = hostFile({
     configuration: host.configurationPath,
     data: host.dataDirectory,
@@ -40,7 +41,12 @@ export function hostScript(host: ServerView, ...parts: readonly ShellPart[]): st
     container_is_recreated: container?.mounts !== undefined,
     container_mounts: container?.mounts?.join('\n') ?? '',
   });
-  return shellScript(serverLibrary, start, ...parts);
+  return shellScript(
+    serverLibrary,
+    start,
+    keptRoot === undefined ? [] : `kept_root=${quote(keptRoot)}`,
+    ...parts,
+  );
 }
 
 /** server-log.sh: reads the log of the server. */

@@ -6,7 +6,7 @@ import { compareVersions, needsSnapshotSince } from '../../model/change/upgrade.
 import type { Address } from '../../model/ensemble.js';
 import { partBytes, type DiskContent } from '../disk/disk-content.js';
 import { type DiskFile, sizeOf } from '../disk/disk-files.js';
-import { lackingSpace, spaceRemedy, lackWords, logBlockBytes } from '../examine/free-space.js';
+import { lackingSpace, spaceRemedy, lackWords, logBlockBytes, type SpaceUse } from '../examine/free-space.js';
 import { largeTransaction, causesBeyondData } from '../examine/known-messages.js';
 import { transactionLimit, largeTransactionRemedy } from '../examine/large-transactions.js';
 import type { SiteHosts } from '../site.js';
@@ -25,7 +25,7 @@ export function checkClientPort({ address, service }: AnsweringHost): readonly H
   ];
 }
 
-function isOn(device: string, { identity }: DiskFile): boolean {
+export function isOnDevice(device: string, { identity }: DiskFile): boolean {
   return identity.startsWith(`${device}:`);
 }
 
@@ -36,6 +36,7 @@ function isOn(device: string, { identity }: DiskFile): boolean {
 export function checkSpace(
   { address, place, server, content: own }: AnsweringHost,
   { needed }: DiskContent,
+  further: readonly SpaceUse[] = [],
 ): readonly HostProblem[] {
   const placesOf = (kind: DiskFile['kind']) =>
     kind === 'log'
@@ -47,16 +48,16 @@ export function checkSpace(
     const former = own.files.filter((file) => file.kind === kind);
     // Hard links take no space. But if one file of a folder is on another file system, all its files are copied.
     const isCopied = own.files.some(
-      (file) => placesOf(file.kind).home.folder === home.folder && !isOn(home.device, file),
+      (file) => placesOf(file.kind).home.folder === home.folder && !isOnDevice(home.device, file),
     );
-    const freedBytes = sizeOf(former.filter((file) => isOn(files.device, file)));
+    const freedBytes = sizeOf(former.filter((file) => isOnDevice(files.device, file)));
     const movedBytes = files.device === home.device ? 0 : newBytes - freedBytes;
     return [
       { ...home, bytes: (isCopied ? sizeOf(former) : 0) + newBytes },
       { ...files, bytes: movedBytes + (kind === 'log' ? logBlockBytes(server.settings) : newBytes) },
     ];
   });
-  return lackingSpace(uses).map((lack) =>
+  return lackingSpace([...uses, ...further]).map((lack) =>
     hostFault(
       address,
       lackWords(lack, 'the recovery needs'),

@@ -18,7 +18,6 @@ import { doubtWords } from './find-source.js';
 import type { RecoveryHosts } from './host-work.js';
 import { readOnHost, sourceFacts } from './read-sources.js';
 import type { RecoverySite } from './recovery-site.js';
-import { backupSubfolder } from '../disk/backups.js';
 
 /** Reads the backups that the run has just kept, so it also shows that they can be read. Read-only. */
 export async function compareDisks(
@@ -27,7 +26,6 @@ export async function compareDisks(
   recovery: Recovery,
   request: RecoveryRequest,
 ): Promise<TaskReading> {
-  const subfolder = backupSubfolder(hosts.run);
   const stopped: StoppedDisk[] = [];
   const backups: Backup[] = [];
   let { highestEpoch } = recovery;
@@ -49,14 +47,14 @@ export async function compareDisks(
       disk,
       history,
       files,
-      at: { dataFolder, logFolder },
+      at: { places },
     } = reading;
     stopped.push({ disk, history, facts: sourceFacts(reading) });
     highestEpoch = Math.max(highestEpoch, reading.highestEpoch);
-    const ofLogs = logFolder === dataFolder ? {} : { logFolder: `${logFolder}/${subfolder}` };
+    const ofLogs = places.log === places.data ? {} : { logFolder: places.log };
     const ofPod = commandPrefix === undefined ? {} : { commandPrefix: commandPrefix(host) };
     if (disk.kind !== 'empty')
-      backups.push({ host, folder: `${dataFolder}/${subfolder}`, ...ofLogs, bytes: sizeOf(files), ...ofPod });
+      backups.push({ host, folder: places.data, ...ofLogs, bytes: sizeOf(files), ...ofPod });
   }
   const disks = stopped.map(({ disk }) => disk);
   const verdict = sourceAfterStop(recovery.source, stopped);

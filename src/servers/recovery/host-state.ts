@@ -13,6 +13,7 @@ import { hostScript } from '../read/host-script.js';
 import { type ObservedServer, observeHost } from '../read/observe-host.js';
 import { serverView, type ServerView } from '../site.js';
 import { readOnHost, type ReadSource, type ReadingHosts } from './read-sources.js';
+import { backupsLibrary } from '../disk/backups.js';
 
 const readPlaceFile = shellFile(new URL('./shell/read-place.sh', import.meta.url));
 
@@ -59,7 +60,12 @@ export function readPlace(
   hosts: HostReach,
   view: ServerView,
 ): Promise<KnownHost<AnsweringHost['place']> | HostUnknown> {
-  return readServer(hosts, view, hostScript(view, spaceLibrary, readPlaceFile({})), placeSchema);
+  return readServer(
+    hosts,
+    view,
+    hostScript(view, spaceLibrary, backupsLibrary, readPlaceFile({})),
+    placeSchema,
+  );
 }
 
 /** The server, the disk and the marks of one host. Read-only. */

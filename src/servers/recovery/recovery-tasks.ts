@@ -1,4 +1,4 @@
-// The work of a recovery, as tasks in their order. recovery-site.ts names what differs between hosts and pods.
+// The work of a recovery, as tasks in their order. recovery-site.ts names what differs between the platforms.
 //
 // 1. Mark each host with the name of the run, so that no second recovery can change it.
 // 2. Stop all survivors. None can start again by itself.
@@ -25,7 +25,7 @@ import { copyData, diskWorkLimitMs } from './copy-data.js';
 import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
 import { otherRecoveries, requestOf } from './other-recoveries.js';
 import { purgedSource } from './purged-source.js';
-import type { RecoverySite, SiteWork } from './recovery-site.js';
+import type { RecoverySite, SiteWork, SiteTask } from './recovery-site.js';
 import { leadersAmong } from './survey-result.js';
 
 const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url));
@@ -46,6 +46,8 @@ export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery
       perform({ hosts: hostsOf(context), plan, recovery, targets, context }),
     );
 
+  const ofSite = (tasks: readonly SiteTask[] = []): readonly Task[] =>
+    tasks.map(({ id, kind, sentence, perform }) => ({ ...change(kind, sentence, perform), id }));
   const claim = change('claim-hosts', 'mark the hosts, so that no other recovery changes them', site.claim);
   const copy = change('copy-data', `copy the data to ${formatList(targets)}`, copySource);
   const { source } = recovery;
@@ -54,8 +56,10 @@ export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery
   return {
     beforeRun: () => [claim, ...(isCopiedEarly ? [copy] : [])],
     beforeStage: () => [
+      ...ofSite(site.beforeStop),
       change('stop-all', 'stop all surviving servers', (work) => stopAll(site, work)),
       change('keep-disks', 'keep the files of each surviving disk', keepDisks),
+      ...ofSite(site.afterKeeping),
       readingTask('compare-disks', 'compare what the stopped disks hold', (context) =>
         compareDisks(site, hostsOf(context), recovery, requestOf(plan, recovery, context.clusterFile)),
       ),

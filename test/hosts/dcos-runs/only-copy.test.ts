@@ -5,13 +5,14 @@ import { expect, onTestFinished, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { dcosLab } from '../../support/dcos-lab/dcos-lab.js';
+import { confirmed, finishedReport } from '../../support/dcos-lab/lost-masters.js';
 
 const masters = ['172.31.16.60', '172.31.18.152', '172.31.29.145'] as const;
 const [survivor, ...reverted] = masters;
 const folders = '/var/lib/dcos/exhibitor/zookeeper/*/version-2';
 
 test.skipIf(whyNoHosts() !== null)(
-  'the rebuild of the only master with data needs a consent, and keeps its files',
+  'the rebuild of the only master with data needs a consent, and keeps its files for a restore',
   async () => {
     const lab = await dcosLab({ version: '1.9.10', variant: 'open', profile: 'centos7', masters });
     onTestFinished(() => lab.end());
@@ -57,5 +58,11 @@ test.skipIf(whyNoHosts() !== null)(
     const [kept] = reportSchema.parse(JSON.parse(end.out)).keptDisks ?? [];
     expect(kept).toMatchObject({ host: survivor, history: 'other' });
     expect(await checksums(`${kept?.folder} ${kept?.logFolder}`)).toEqual(expect.arrayContaining(before));
+
+    const back = await lab.cli('recover', '--from-backup', kept?.name ?? '', ...confirmed);
+    expect(finishedReport(back).recovery).toMatchObject({
+      source: { kind: 'backup', host: survivor },
+      mesosLogs: [{ kind: 'stays' }, { kind: 'stays' }],
+    });
   },
 );

@@ -31,7 +31,7 @@ export interface DcosLabOptions {
   readonly config?: Readonly<Record<string, string>>;
 }
 
-/** A running cluster. `status`, `apply`, `plan` and `audit` use its cluster file by default. */
+/** A running cluster. `status`, `apply`, `plan`, `audit` and `recover` use its cluster file by default. */
 export interface DcosLab extends HostsLab {
   readonly clusterFile: string;
   /** Writes a plan file and returns its path. */
@@ -85,7 +85,7 @@ export async function dcosLab(options: DcosLabOptions): Promise<DcosLab> {
   const text = readFileSync(clusterFile, 'utf8').replace(/^soakMs: .*$/m, 'settleMs: 3000\nsoakMs: 2000');
   writeFileSync(clusterFile, text);
   const withCluster = (args: readonly string[]): readonly string[] =>
-    ['status', 'apply', 'plan', 'audit'].includes(args[0] ?? '') && !args.includes('--cluster')
+    ['status', 'apply', 'plan', 'audit', 'recover'].includes(args[0] ?? '') && !args.includes('--cluster')
       ? [...args, '--cluster', clusterFile]
       : args;
   let plans = 0;

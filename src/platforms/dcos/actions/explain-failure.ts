@@ -23,6 +23,10 @@ export function explainFailure(
       `after the reboot, ${detail} on ${host} lacks the files that it had before, so DC/OS is stopped there`,
       `check that the disk of ${detail} is mounted, then resume. If the data are lost, end the run and rebuild ${host}. Do not start DC/OS there by hand`,
     ],
+    held: [
+      `the recovery ${detail} keeps ZooKeeper and Mesos down on ${host}, because it has not given them their data`,
+      `finish that recovery. If the other masters serve, rebuild ${host} instead`,
+    ],
     disable: [
       `DC/OS on ${host} would start again after a reboot: ${detail}`,
       `disable dcos.target and dcos-setup on ${host}`,

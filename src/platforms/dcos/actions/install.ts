@@ -51,7 +51,7 @@ export const installLibraries: ShellPart = [
   ipDetectLibrary,
 ];
 
-const installMs = 45 * 60_000;
+export const masterInstallMs = 45 * 60_000;
 
 /**
  * Installs a master with `dcos_install.sh`. The host is changed only if the run has generated a configuration
@@ -102,7 +102,7 @@ export async function installMaster(
   );
   const outcome = await runHostAction(
     transport,
-    { address, unitSuffix: 'install', script, stdin: ipDetect, timeoutMs: installMs },
+    { address, unitSuffix: 'install', script, stdin: ipDetect, timeoutMs: masterInstallMs },
     context,
   );
   const evidence = [...electing.evidence, ...files.evidence, ...outcome.evidence];

@@ -22,7 +22,7 @@ const timeoutMs = 45_000;
  * Lets old Mesos masters start before the empty one of this action. When the gate of DC/OS opens, they would start in any
  * order. The wait costs nothing: an empty replica can't recover without a quorum either.
  */
-export async function withEmptyReplicaLast(
+export function withEmptyReplicaLast(
   hosts: HostReach,
   action: Action,
   act: () => Promise<Outcome>,
@@ -31,12 +31,22 @@ export async function withEmptyReplicaLast(
   if (!startsEmpty) return act();
   const list =
     action.kind === 'install' || action.kind === 'switch-list' ? describeEnsemble(action.ensemble) : '';
+  return withMesosAfterVoters(hosts, action.address, list, act);
+}
+
+/** The same for one master. `list`: as in hold-empty-replica.sh. */
+export async function withMesosAfterVoters(
+  hosts: HostReach,
+  address: Address,
+  list: string,
+  act: () => Promise<Outcome>,
+): Promise<Outcome> {
   const script = shellScript(
     masterLibrary,
     mesosQuorum({}),
     hold({ list, await_voters: shellScript(mesosQuorum({}), awaitVoters({})) }),
   );
-  const answer = await runHostScript(hosts, action.address, script, { timeoutMs });
+  const answer = await runHostScript(hosts, address, script, { timeoutMs });
   const evidence =
     answer.kind === 'unknown'
       ? [`its empty Mesos master can start before the others: ${answer.reason}`]

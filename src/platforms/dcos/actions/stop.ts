@@ -15,7 +15,7 @@ export const stopMs: number = 7 * 60_000;
 /** Stops DC/OS on a master. An outgoing master gets the same stop, and its `fence` keeps it down. */
 export function stopMaster(
   { transport }: DcosHosts,
-  { address }: StopAction | RetireAction,
+  { address }: Pick<StopAction | RetireAction, 'address'>,
   context: ActionContext,
 ): Promise<Outcome> {
   return runHostAction(

@@ -32,12 +32,12 @@ import { plannedDiskProblems } from '../../../servers/keep/planned-disks.js';
 const readLogFile = shellFile(new URL('../shell/master/read-log.sh', import.meta.url));
 
 /** As in shell/lib/master.sh. */
-const paths = {
+export const masterPaths = {
   data: '/var/lib/dcos/exhibitor/zookeeper/snapshot',
   log: '/var/lib/dcos/exhibitor/zookeeper/transactions',
   configuration: '/var/lib/dcos/exhibitor/conf/zoo.cfg',
 };
-const serverPorts = { quorumPort: 2888, electionPort: 3888 };
+export const masterServerPorts = { quorumPort: 2888, electionPort: 3888 };
 const start = [masterLibrary, 'find_zookeeper; pid=$zookeeper_pid'];
 
 /** Read-only. */
@@ -48,7 +48,7 @@ export async function examineMasters(
   const { plan, added = [] } = request;
   const readMember = (service: ServiceObservation): ReturnType<typeof readMaster> =>
     readMaster(source, service);
-  const peers = request.members.map((address) => ({ address, host: address, ...serverPorts }));
+  const peers = request.members.map((address) => ({ address, host: address, ...masterServerPorts }));
   const checking = checkMembers({ ...source, readMember, peersOf: () => peers, rules: [] }, request);
   const { result, lost } = await watchAnswers(
     source,
@@ -71,7 +71,7 @@ export async function examineMasters(
 
 /** The ZooKeeper of a master, for `hostDisk`. */
 export function masterDisk(address: Address): DiskOwner {
-  return { address, dial: address, paths, script: (...parts) => shellScript(start, ...parts) };
+  return { address, dial: address, paths: masterPaths, script: (...parts) => shellScript(start, ...parts) };
 }
 
 async function readMaster(
@@ -81,7 +81,7 @@ async function readMaster(
   const { address } = service;
   const serves = conditionOf({ report: service }).kind === 'serves';
   const trouble = serves ? [] : [logErrorsLibrary, readLogFile({}), troubleScript];
-  const script = shellScript(start, serverScript(paths.data, paths.log, []), trouble);
+  const script = shellScript(start, serverScript(masterPaths.data, masterPaths.log, []), trouble);
   const host = await readServer(hosts, { address, dial: address }, script, serverSchema);
   if (host.kind === 'unknown') return host;
   return {
@@ -90,8 +90,8 @@ async function readMaster(
     service,
     host,
     settings: effectiveSettings(host.options, []),
-    paths,
-    ports: { clientPort, ...serverPorts },
+    paths: masterPaths,
+    ports: { clientPort, ...masterServerPorts },
     shell: masterDisk(address),
     remedy: hostRemedy,
   };

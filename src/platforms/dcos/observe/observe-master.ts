@@ -37,6 +37,8 @@ const answerSchema = z.object({
   /** The list that the running Exhibitor loaded. */
   loaded: printed.text,
   stamp: printed.text,
+  /** The recovery that keeps Exhibitor and Mesos from starting. */
+  heldBy: printed.text.optional(),
   data: printed.flag,
   dcos: printed.flag,
   /** `/opt/mesosphere/install_progress`: a package activation runs, or was interrupted. */
@@ -88,7 +90,8 @@ export function masterObservation(address: Address, answer: MasterAnswer): HostO
     process: process === '' ? null : process,
     ...(running && change !== null ? { isBehind: true } : {}),
     enabled: answer.enabled,
-    start: 'unsupported',
+    // A machine that a recovery has only installed is held too, but no server was stopped there.
+    start: answer.heldBy !== undefined && answer.myid !== '' ? 'blocked' : 'unsupported',
     serverId: serverIdOf(address, answer.myid, ensemble, lists),
     ensemble,
     ...assumptionsIn(answer),
@@ -153,7 +156,12 @@ function remarksOn(
   change: UnfinishedChange | null,
 ): readonly string[] {
   return compact([
-    !running && !answer.data && hasForeignDcos(answer) && 'has files of a DC/OS that no run has installed',
+    answer.heldBy !== undefined && `the recovery ${answer.heldBy} keeps Exhibitor and Mesos from starting`,
+    answer.heldBy === undefined &&
+      !running &&
+      !answer.data &&
+      hasForeignDcos(answer) &&
+      'has files of a DC/OS that no run has installed',
     answer.progress !== '' && `a package activation was interrupted: ${answer.progress}`,
     change !== null &&
       `its configuration has the server list ${describeEnsemble(change.to)}; ZooKeeper last started with ${describeEnsemble(change.from)}`,

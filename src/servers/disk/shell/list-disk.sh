@@ -10,8 +10,16 @@
 : "${newest_logs?}" # The first bytes of so many of the newest logs are printed, and those of the oldest log.
 : "${start_bytes?}" # How many bytes that are.
 
-snapshot_folder=$data/$subfolder/version-2
-log_folder=$log/$subfolder/version-2
+data_place=$data/$subfolder
+log_place=$log/$subfolder
+if [ "$subfolder" != . ] && [ -n "${kept_root-}" ]; then
+  data_place=$(kept_place "$data" "${subfolder##*/}")
+  log_place=$(kept_place "$log" "${subfolder##*/}")
+  say dataPlace "$data_place"
+  say logPlace "$log_place"
+fi
+snapshot_folder=$data_place/version-2
+log_folder=$log_place/version-2
 
 # list_files FOLDER PATTERN: prints ZXID SIZE BLOCKS BLOCK_SIZE MTIME DEVICE:INODE NAME of each file, the highest zxid first.
 list_files() {
@@ -38,16 +46,17 @@ list_others() {
 }
 
 list_backups() {
-  for backup in "$data/$backups"/*; do
-    [ -d "$backup/version-2" ] || continue
+  for backup in "${kept_root:-$data/$backups}"/*; do
+    backup_place=$(kept_place "$data" "${backup##*/}")
+    [ -d "$backup_place/version-2" ] || continue
     given_up=
-    [ ! -r "$backup/$given_up_mark" ] || read -r given_up <"$backup/$given_up_mark"
+    [ ! -r "$backup_place/$given_up_mark" ] || read -r given_up <"$backup_place/$given_up_mark"
     if is_kept "${backup##*/}"; then say backup "kept/${backup##*/}/$given_up"; else say backup "run/${backup##*/}/"; fi
   done
 }
 
 # In a folder that this account can't enter, each file seems to be absent.
-for entered in "$data" "$log" "$data/$subfolder" "$log/$subfolder"; do
+for entered in "$data" "$log" "$data_place" "$log_place"; do
   [ ! -d "$entered" ] || [ -x "$entered" ] || fail "can't list $entered" 'Permission denied'
 done
 say now "$(date +%s)"

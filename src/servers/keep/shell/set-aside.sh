@@ -14,11 +14,6 @@ disk_name() {
   } 2>/dev/null | LC_ALL=C sort | cksum | awk '{ print "disk-" $1 }'
 }
 
-# kept_place FOLDER NAME: prints where the version-2 of FOLDER is kept: beside it, unless the caller sets `kept_root`.
-kept_place() {
-  if [ -z "${kept_root-}" ]; then printf %s "$1/$backups/$2"; else printf %s "$kept_root/$2/${1##*/}"; fi
-}
-
 # link_files FROM TO. Hard links take no time and no space. A file on another file system is copied. A file that this
 # account can neither link nor read is left to `empty_disk`, which moves it.
 link_files() {

@@ -2,6 +2,7 @@
 
 . ../../read/shell/host.sh
 . ../../examine/shell/space.sh
+. ../../disk/shell/backups.sh
 
 show claimedBy "$data/succession.recovery"
 show replacedBy "$data/succession.replacing"
@@ -10,9 +11,9 @@ say logSpace "$(space_of "$log")"
 say dataFilesSpace "$(space_of "$data/version-2")"
 say logFilesSpace "$(space_of "$log/version-2")"
 say_backups "$data"
-for backup in "$data/succession-backup"/*; do
+for backup in "${kept_root:-$data/$backups}"/*; do
   case $backup in
     *.partial) ;;
-    *) [ ! -d "$backup/version-2" ] || say backup "${backup##*/}" ;;
+    *) [ ! -d "$(kept_place "$data" "${backup##*/}")/version-2" ] || say backup "${backup##*/}" ;;
   esac
 done

@@ -1,8 +1,18 @@
 // A replica on disk.
 
-import { closeSync, fsyncSync, mkdirSync, openSync, readFileSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { isRecord, numberOf, parseJson, textOf, type JsonRecord } from '../web/json.js';
+import { levelDbFiles } from './leveldb-files.js';
 import {
   apply,
   emptyReplica,
@@ -32,6 +42,7 @@ export function openReplica(folder: string): StoredReplica {
     if (record !== null) apply(replica, record);
   }
   process.once('exit', () => closeSync(file));
+  mirror(folder, replica);
   return {
     replica,
     store: (records) => {
@@ -39,8 +50,22 @@ export function openReplica(folder: string): StoredReplica {
       writeSync(file, records.map((record) => `${JSON.stringify(record)}\n`).join(''));
       fsyncSync(file);
       for (const record of records) apply(replica, record);
+      mirror(folder, replica);
     },
   };
+}
+
+/** Only `succession recover` reads these files. */
+function mirror(folder: string, { status, entries }: Replica): void {
+  const last = [...entries.values()]
+    .filter(({ value }) => value !== '')
+    .sort((a, b) => a.position - b.position)
+    .slice(-1);
+  for (const [name, bytes] of levelDbFiles([{ status }, ...last.map((entry) => ({ entry }))])) {
+    const draft = join(folder, '..', 'draft');
+    writeFileSync(draft, bytes);
+    renameSync(draft, join(folder, name));
+  }
 }
 
 function recordFrom(value: unknown): LogRecord | null {

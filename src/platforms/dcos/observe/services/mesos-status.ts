@@ -47,7 +47,8 @@ function findingsOfWhole({ election, voters, faults }: MesosHealth, quorum: numb
         effect: 'outage',
         host: null,
         seen,
-        remedy: 'bring the other Mesos masters back, and stop no further master',
+        remedy:
+          'bring the other Mesos masters back, and stop no further master. If their disks are lost, read what `succession recover` does in docs/how-to/lost-quorum-on-dcos.md',
       },
     ];
   }

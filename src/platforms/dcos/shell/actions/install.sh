@@ -69,19 +69,6 @@ require_electing_members() {
   done
 }
 
-# pass_preflight has just run the installer's checks. The installer would repeat them, and refuse because of
-# closed connections.
-run_installer() {
-  timeout -k 10 1200 bash "$folder/dcos_install.sh" --disable-preflight master >"$folder/output" 2>&1 </dev/null &
-  await_command $! ask_new_exhibitor "$list"
-  status=$?
-  output=$(tail -c 1000 "$folder/output")
-  rm -rf "$folder"
-  [ "$status" -eq 0 ] || fail install "status $status: $output"
-  [ -e /etc/mesosphere/roles/master ] || fail install 'status 0, but /etc/mesosphere/roles/master is missing'
-  say did 'dcos_install.sh ended with status 0'
-}
-
 if has_own_stamp && has_started; then
   say did 'this step installed the master before'
   finish_activation
@@ -110,5 +97,5 @@ pass_preflight "$folder"
 
 output=$(umask 022 && mkdir -p /var/lib/dcos && printf %s "$stamp" >"$stamp_file" && sync 2>&1) ||
   fail write "$output"
-run_installer
+run_installer "$folder" ask_new_exhibitor "$list"
 await_zookeeper "$list"

@@ -1,6 +1,7 @@
-# Runs the checks of dcos_install.sh before an install.
+# Runs dcos_install.sh, and its checks before that.
 
 . ./master.sh
+. ./early-start.sh
 
 # Some ports of DC/OS are in the range from which Linux takes the ports of outgoing connections. Such a
 # connection gets this time to end.
@@ -48,4 +49,21 @@ pass_preflight() {
     sleep 3
   done
   say did 'the preflight of dcos_install.sh passes'
+}
+
+# run_installer FOLDER ATTEMPT...: installs a master, and removes FOLDER. See `await_command` for ATTEMPT.
+#
+# pass_preflight has just run the installer's checks. The installer would repeat them, and refuse because of
+# closed connections.
+run_installer() {
+  folder=$1
+  shift
+  timeout -k 10 1200 bash "$folder/dcos_install.sh" --disable-preflight master >"$folder/output" 2>&1 </dev/null &
+  await_command $! "$@"
+  status=$?
+  output=$(tail -c 1000 "$folder/output")
+  rm -rf "$folder"
+  [ "$status" -eq 0 ] || fail install "status $status: $output"
+  [ -e /etc/mesosphere/roles/master ] || fail install 'status 0, but /etc/mesosphere/roles/master is missing'
+  say did 'dcos_install.sh ended with status 0'
 }

@@ -23,6 +23,11 @@ stamp_file=/var/lib/dcos/succession.stamp
 # Has the stamp and the boot id from before the last reboot that a run has requested.
 # shellcheck disable=SC2034 # Other files use it.
 reboot_file=/var/lib/dcos/succession.reboot
+# While this file exists, a drop-in keeps Exhibitor and the Mesos master from starting. It names the recovery.
+# shellcheck disable=SC2034 # Other files use them.
+hold_file=/var/lib/dcos/succession.hold hold_drop_in=succession-hold.conf
+# Exists while a recovery installs DC/OS.
+installing_file=/var/lib/dcos/succession.installing
 
 # Prints the seconds since the boot. Time limits use it instead of `date`, because NTP can set the clock of a
 # new host while a script waits.
@@ -106,6 +111,11 @@ installed_paths() {
 # True if DC/OS is installed on the host, or a part of it.
 has_dcos() {
   [ -n "$(installed_paths)" ]
+}
+
+# True unless a recovery must install DC/OS on the host.
+is_installed() {
+  has_dcos && [ ! -e "$installing_file" ]
 }
 
 # Prints each value of MESOS_WORK_DIR in the files that dcos-mesos-master.service reads, in their order, after

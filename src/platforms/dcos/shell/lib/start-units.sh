@@ -52,6 +52,7 @@ enable_all() {
 # unit files, but does not reload systemd, so systemd does not know the units yet (swap_active in
 # pkgpanda/__init__.py).
 start_all() {
+  [ ! -e "$hold_file" ] || fail held "$(cat "$hold_file")"
   output=$(systemctl daemon-reload 2>&1 && systemctl start --no-block dcos.target 2>&1) ||
     fail start "$output"
   sleep 1

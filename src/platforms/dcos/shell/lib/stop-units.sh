@@ -85,3 +85,12 @@ report_down() {
     say did 'Exhibitor, Mesos and ZooKeeper are down; dcos.target has no units'
   fi
 }
+
+# Lets the units that vote start again after the hold of a recovery.
+remove_hold() {
+  for unit in $voting_units; do
+    rm -f "/etc/systemd/system/$unit.d/$hold_drop_in"
+    rmdir "/etc/systemd/system/$unit.d" 2>/dev/null
+  done
+  output=$(rm -f "$hold_file" "$installing_file" 2>&1 && sync 2>&1) || fail write "$output"
+}

@@ -45,6 +45,15 @@ remove_packages() {
   [ "$keeps_link" = yes ] || rm -rf /opt/mesosphere 2>/dev/null
 }
 
+# Removes the rest of an install, after `remove_units`.
+remove_install() {
+  remove_packages
+  rm -rf /etc/mesosphere/roles /etc/mesosphere/setup-flags /etc/mesosphere/setup-packages \
+    /run/dcos /etc/profile.d/dcos.sh 2>/dev/null
+  remaining=$(installed_paths)
+  [ -z "$remaining" ] || fail wipe "these paths remain: $remaining"
+}
+
 # Removes the units that DC/OS has installed. The operator's units and drop-ins stay, also those whose names
 # begin with `dcos-`.
 remove_units() {
@@ -113,13 +122,10 @@ wipe() {
   [ -z "$remaining" ] || fail wipe "these paths remain: $remaining"
   sync
 
-  remove_packages
-  rm -rf /etc/mesosphere/roles /etc/mesosphere/setup-flags /etc/mesosphere/setup-packages \
-    /run/dcos /etc/profile.d/dcos.sh 2>/dev/null
-  remaining=$(installed_paths)
-  [ -z "$remaining" ] || fail wipe "these paths remain: $remaining"
+  remove_install
   ! has_data || fail wipe "the data of ZooKeeper remain in $data or $log"
   sync
+  [ ! -e "$hold_file" ] || remove_hold
   rm -f "$stamp_file"
   say did 'wiped: removed the units, packages and data of DC/OS; other files stay'
 }

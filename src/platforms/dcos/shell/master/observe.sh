@@ -14,6 +14,7 @@ say onDisk "$(list_on_disk)"
 say loaded "$(list_loaded)"
 
 show stamp "$stamp_file"
+[ ! -e "$hold_file" ] || show heldBy "$hold_file"
 if has_data; then say data yes; else say data no; fi
 if has_dcos; then say dcos yes; else say dcos no; fi
 show progress /opt/mesosphere/install_progress

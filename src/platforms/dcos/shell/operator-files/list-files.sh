@@ -46,7 +46,7 @@ find_in_places() {
       case $place in
         /etc/mesosphere/roles | /etc/mesosphere/setup-flags | /etc/mesosphere/setup-packages) ;;
         /etc/mesosphere/manual_host_users) ;;
-        *) find -L "$place" -maxdepth 4 -type "$file_type" ! -name '*.succession-new' 2>/dev/null ;;
+        *) find -L "$place" -maxdepth 4 -type "$file_type" ! -name '*.succession-new' ! -name "$hold_drop_in" 2>/dev/null ;;
       esac
     done
   done
@@ -65,7 +65,7 @@ report_others() {
   done
   for path in /var/lib/dcos/*; do
     case ${path##*/} in
-      marathon | metronome | telegraf | pki | exhibitor-tls-artifacts | succession.* | lost+found) continue ;;
+      marathon | metronome | telegraf | pki | exhibitor-tls-artifacts | succession.* | succession-backup | lost+found) continue ;;
     esac
     if is_dcos_state "${path##*/}"; then
       find "$path" -maxdepth 2 -type l -xtype d ! -lname '/opt/mesosphere/*' ! -lname '/var/lib/dcos/*' \

@@ -73,12 +73,12 @@ export function judgeServed(
   );
 }
 
-function judgeContent(
-  configurationPackage: string,
+/** The files of a served package that have other masters or another version. */
+export function otherPackageContent(
   target: Ensemble,
   version: string,
   served: ReadonlyMap<string, string>,
-): TaskReading | null {
+): readonly string[] {
   const addresses = addressesIn(target);
   const serversSpec = describeEnsemble(target);
   const found = {
@@ -87,17 +87,26 @@ function judgeContent(
   };
   const ids = /^EXHIBITOR_STATICENSEMBLE=(.*)$/m.exec(served.get('exhibitor') ?? '')?.[1]?.trim();
   const generatedVersion = versionIn(served.get('dcos-version.json') ?? '');
-  const seen = compact([
+  return compact([
     ...Object.entries(found).flatMap(([file, list]) =>
       sameAddresses(list, addresses) ? [] : [`${file}: ${listInWords(list) || 'no list'}`],
     ),
     ids !== serversSpec && `etc/exhibitor: ${ids ?? 'no ensemble'}`,
     !['', version].includes(generatedVersion) && `etc/dcos-version.json: ${generatedVersion}, not ${version}`,
   ]);
+}
+
+function judgeContent(
+  configurationPackage: string,
+  target: Ensemble,
+  version: string,
+  served: ReadonlyMap<string, string>,
+): TaskReading | null {
+  const seen = otherPackageContent(target, version, served);
   if (seen.length === 0) return null;
   return refused(`the generated ${configurationPackage} does not have the masters of this stage`, {
     seen,
-    expected: `the masters ${listInWords(addresses)} with the server ids ${serversSpec}`,
+    expected: `the masters ${listInWords(addressesIn(target))} with the server ids ${describeEnsemble(target)}`,
     remedy:
       'check that bootstrap.directory and bootstrap.generator in the cluster file belong to this cluster',
   });

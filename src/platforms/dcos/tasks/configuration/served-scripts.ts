@@ -16,6 +16,9 @@ const findUpgradeScript = shellFile(
   new URL('../../shell/bootstrap/find-upgrade-script.sh', import.meta.url),
   ['dcos_version'],
 );
+const findInstalledPackage = shellFile(
+  new URL('../../shell/bootstrap/find-installed-package.sh', import.meta.url),
+);
 const readInstaller = shellFile(new URL('../../shell/bootstrap/read-installer.sh', import.meta.url));
 const readServed = shellFile(new URL('../../shell/bootstrap/read-served.sh', import.meta.url), [
   'upgrade_url',
@@ -66,6 +69,11 @@ export function restoreScript(
 /** Prints whether `dcos_install.sh` installs the package. */
 export function installsScript(folder: BootstrapFolder, configurationPackage: string): string {
   return shellScript(servedLibrary(folder, configurationPackage), readInstaller({}));
+}
+
+/** Prints the `package` that `dcos_install.sh` installs. */
+export function installedPackageScript(folder: BootstrapFolder): string {
+  return shellScript(servedLibrary(folder, ''), findInstalledPackage({}));
 }
 
 /** Prints whether both scripts are served and install the package, and the files of the package. */

@@ -18,7 +18,11 @@ import { completeSnapshot, logRecord } from '../../../../support/zookeeper/data-
 import { type Parser, printing } from '../parser.js';
 import { sourceOf } from '../../../../../src/operations/recovery/recovery-fields.js';
 import { ProblemError } from '../../../../../src/operations/problem.js';
+import { realReplica } from '../../../../support/dcos/real-replica.js';
+import { readMasterPlace } from '../../../../../src/platforms/dcos/recovery/master-servers.js';
+import { replicaStateIn } from '../../../../../src/platforms/dcos/recovery/mesos/replica-state.js';
 
+const replica = realReplica();
 const file = parseClusterFile(
   JSON.stringify({
     schema: 'succession.cluster/1',
@@ -147,6 +151,18 @@ export const recoveryParsers: readonly Parser[] = [
     seeds: ['[{"address":"a","clientPort":2181,"route":"ssh"}]'],
     parse: mastersIn,
   },
+  {
+    name: 'the install and the free space of a master',
+    files: ['platforms/dcos/recovery/master-servers'],
+    seeds: ['isInstalled=no\nkeptSpace=64 9000 99999 99 ext4 /k\nmesosSpace=65 9000 99999 99 ext4 /m'],
+    parse: (text) => readMasterPlace(printing(text), 'a'),
+  },
+  ...[...replica].map(([name, bytes]) => ({
+    name: `${name} of a replica of Mesos' log`,
+    files: ['platforms/dcos/recovery/mesos/replica-state', 'platforms/dcos/recovery/mesos/read-replicas'],
+    seeds: [bytes.toString('latin1')],
+    parse: (text: string) => replicaStateIn(new Map(replica).set(name, Buffer.from(text, 'latin1'))),
+  })),
   {
     name: 'the ports of a gone host',
     files: ['platforms/zookeeper/recovery/check-gone'],

@@ -1,0 +1,52 @@
+// The masters as the shared recovery sees them.
+
+import * as z from 'zod';
+import type { HostUnknown } from '../../../engine/contract/observation.js';
+import { type Address, sortedEnsemble } from '../../../model/ensemble.js';
+import { shellFile, shellScript } from '../../../remote/shell-file.js';
+import { backupsFolder } from '../../../servers/disk/backups.js';
+import { spaceLibrary, spaceSchema } from '../../../servers/examine/free-space.js';
+import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
+import type { WantedSource } from '../../../servers/recovery/recovery-request.js';
+import type { Site } from '../../../servers/site.js';
+import type { DcosCluster } from '../cluster-file.js';
+import { masterPaths, masterServerPorts } from '../examine/examine-masters.js';
+import { clientPort } from '../master-ports.js';
+import { masterLibrary } from '../shell-libraries.js';
+import { clusterVersion } from '../versions.js';
+
+const readPlaceFile = shellFile(new URL('./shell/read-master-place.sh', import.meta.url));
+
+/** A source can be the backup on a former master. */
+export function masterServers(cluster: DcosCluster, source: WantedSource): Site {
+  const holders = source.kind === 'backup' && source.host !== null ? [source.host] : [];
+  const { configuration, data, log } = masterPaths;
+  return {
+    name: cluster.name,
+    ensemble: sortedEnsemble(cluster.masters),
+    zookeeper: { version: clusterVersion(cluster).zookeeper, settings: {}, clientPort, ...masterServerPorts },
+    hosts: [...new Set([...cluster.masters, ...holders])].map((address) => ({ address })),
+    paths: { configuration, dataDirectory: data, dataLogDirectory: log },
+    // As in shell/lib/master.sh.
+    keptRoot: `/var/lib/dcos/${backupsFolder}`,
+    commands: {
+      running: shellScript(masterLibrary, 'find_zookeeper && echo "$zookeeper_pid"'),
+      enabled: shellScript(masterLibrary, 'starts_at_boot'),
+    },
+  };
+}
+
+const placeSchema = z.object({
+  isInstalled: printed.flag,
+  /** The folders of CockroachDB and etcd, if they have files. */
+  databases: printed.texts,
+  keptSpace: printed.text.pipe(spaceSchema),
+  mesosSpace: printed.text.pipe(spaceSchema),
+});
+export type MasterPlace = KnownHost<z.infer<typeof placeSchema>>;
+
+/** Read-only; never throws. */
+export function readMasterPlace(hosts: HostReach, address: Address): Promise<MasterPlace | HostUnknown> {
+  const script = shellScript(masterLibrary, spaceLibrary, readPlaceFile({}));
+  return readServer(hosts, { address, dial: address }, script, placeSchema);
+}
