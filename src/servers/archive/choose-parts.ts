@@ -12,10 +12,12 @@ import {
   type DiskFile,
   type DiskFiles,
   DiskUnknownError,
+  type FileScan,
   logsAfter,
   newestFirst,
   zxidText,
 } from '../disk/disk-files.js';
+import { unprovedChanges } from '../disk/epoch-changes.js';
 import type { LogScan, RecordRun } from '../disk/formats/log-format.js';
 import type { SnapshotScan } from '../disk/formats/snapshot-format.js';
 import { readDisk, scanFiles } from '../disk/read-disk.js';
@@ -62,22 +64,7 @@ export async function chooseParts(member: RunningMember): Promise<ChosenParts> {
   if ((await member.commit()) >> 32n !== committed >> 32n)
     throw new DiskUnknownError('the leader has changed while its logs were read');
 
-  const files = [...snapshots, ...logs];
-  const scans = new Map(files.map(({ file, scan }) => [file, scan]));
-  const content = await readDisk(
-    {
-      ...disk,
-      listing: { ...disk.listing, files: [...scans.keys()], strayFiles: [], absentLogs: [] },
-      scanInPlace: async (wanted) => wanted.flatMap((file) => scans.get(file) ?? []),
-    },
-    { transfer: 'as-needed', say: member.say },
-  );
-  if (content.kind === 'unknown') throw new DiskUnknownError(content.reason);
-  if (content.damage !== null)
-    throw new DiskUnknownError(`its files are not whole: ${content.damage.reason}`);
-  if (content.disk.kind !== 'data' || content.snapshotReach >= committed)
-    throw new DiskUnknownError(`it has a snapshot that is later than the ensemble's ${zxidText(committed)}`);
-
+  const content = await wholeContent(disk, [...snapshots, ...logs], committed, member.say);
   const { parts, flaw } = logsSinceFlaw(logs);
   const isNeeded = ({ file }: FilePart): boolean => content.needed.some((part) => part.file === file);
   const isChosen = ({ file, from }: FilePart): boolean =>
@@ -86,13 +73,43 @@ export async function chooseParts(member: RunningMember): Promise<ChosenParts> {
   const reachesBack = flaw === null ? 0n : (parts[0]?.scan.runs[0]?.first.zxid ?? 0n) - 1n;
   return {
     disk,
-    last: content.disk.last,
+    last: content.last,
     needed: [...snapshots, ...parts].filter(isNeeded),
     older: [...parts, ...snapshots.filter(({ file }) => file.zxid >= reachesBack)]
       .filter((part) => !isNeeded(part))
       .toSorted((a, b) => Number(b.file.zxid - a.file.zxid)),
     leftOut: [...corrupt.map((name) => `${name} has a wrong checksum`), ...(flaw === null ? [] : [flaw])],
   };
+}
+
+/** Judges the scanned files as `recover` will. */
+async function wholeContent(
+  disk: DiskFiles,
+  files: readonly { readonly file: DiskFile; readonly scan: FileScan }[],
+  committed: bigint,
+  say: RunningMember['say'],
+): Promise<{ needed: readonly FilePart[]; last: LastTransaction }> {
+  const scans = new Map(files.map(({ file, scan }) => [file, scan]));
+  const content = await readDisk(
+    {
+      ...disk,
+      listing: { ...disk.listing, files: [...scans.keys()], strayFiles: [], absentLogs: [] },
+      scanInPlace: async (wanted) => wanted.flatMap((file) => scans.get(file) ?? []),
+    },
+    { transfer: 'as-needed', say },
+  );
+  if (content.kind === 'unknown') throw new DiskUnknownError(content.reason);
+  if (content.damage !== null)
+    throw new DiskUnknownError(`its files are not whole: ${content.damage.reason}`);
+  if (content.disk.kind !== 'data' || content.snapshotReach >= committed)
+    throw new DiskUnknownError(`it has a snapshot that is later than the ensemble's ${zxidText(committed)}`);
+  // The logs lack what the member has got as a leader's snapshot, and at the end of an epoch their zxids do not show that.
+  const received = newestFirst(disk.listing.files, 'snapshot').find(({ zxid }) =>
+    unprovedChanges(content).some(({ after, first }) => after < zxid && zxid < first),
+  );
+  if (received !== undefined)
+    throw new DiskUnknownError(`some transactions can be only in ${received.name}, which is new or damaged`);
+  return { needed: content.needed, last: content.disk.last };
 }
 
 /** A snapshot that is incomplete or gone is no fault: the server writes and purges them at any time. */

@@ -55,11 +55,11 @@ interface Scene {
   readonly atCommit?: Changes;
   readonly atWait?: Changes;
   readonly atCopy?: Changes;
-  readonly secondCommit?: bigint;
+  readonly commits?: readonly [bigint, bigint];
   readonly output?: WriteBytes;
 }
 
-async function backUp({ files, atCommit, atWait, atCopy, secondCommit = zxid(1, 0x60), output }: Scene) {
+async function backUp({ files, atCommit, atWait, atCopy, commits, output }: Scene) {
   const folder = join(dataFolderWith(usual), 'version-2');
   const change = (changes: Changes = {}): void => {
     for (const [name, content] of Object.entries(changes))
@@ -68,7 +68,7 @@ async function backUp({ files, atCommit, atWait, atCopy, secondCommit = zxid(1, 
   };
   utimesSync(join(folder, 'snapshot.100000040'), 1e9, 1e9);
   change(files);
-  const commits = [zxid(1, 0x50)];
+  const answers = [...(commits ?? [zxid(1, 0x50), zxid(1, 0x60)])];
   const parts = await chooseParts({
     list: async () => {
       const disk = await broughtDisk(folder, new AbortController().signal);
@@ -77,7 +77,7 @@ async function backUp({ files, atCommit, atWait, atCopy, secondCommit = zxid(1, 
     },
     commit: async () => {
       change(atCommit);
-      return commits.pop() ?? secondCommit;
+      return answers.shift() ?? expect.unreachable();
     },
     wait: async () => change(atWait),
     say,
@@ -160,7 +160,14 @@ test.for<[string, Scene, string, number]>([
 
 test.for<[string, Scene]>([
   ['lack the committed transaction', { files: logOf(writes(1, 0x42, 0x4f)) }],
-  ['the leader has changed', { files: logOf(writes(1, 0x42, 0x52)), secondCommit: zxid(2, 2) }],
+  ['the leader has changed', { files: logOf(writes(1, 0x42, 0x52)), commits: [zxid(1, 0x50), zxid(2, 2)] }],
+  [
+    'only in snapshot.100000090',
+    {
+      atCommit: { 'snapshot.100000090': completeSnapshot, ...logOf(writes(2, 1, 2)) },
+      commits: [zxid(2, 2), zxid(2, 5)],
+    },
+  ],
   ['are missing', { files: { 'log.100000032': null } }],
   ['is broken', { files: logOf(writes(1, 0x42, 0x45), rubbish, writes(1, 0x47, 0x50)) }],
   ['a snapshot that is later', { files: { 'snapshot.500000001': completeSnapshot } }],
