@@ -63,7 +63,7 @@ function onLab(version: string, profile: 'coreos' | 'centos7'): void {
 
   test("a backup before it has only ZooKeeper's data, and says so", async () => {
     const file = join(lab.home, 'zk.tar.gz');
-    const end = await lab.cli('backup', file);
+    const end = await lab.cli('backup', file, '--cluster', lab.clusterFile);
     expect(end.status, end.err).toBe(0);
     expect(end.out).toContain("only ZooKeeper's data");
     expect(checkedManifest(readFileSync(file)).platform).toBe('dcos');

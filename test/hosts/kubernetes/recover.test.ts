@@ -1,13 +1,15 @@
 // `recover` on a real Kubernetes cluster. kazoo writes before it, and looks for these writes on each member after it.
 // @module-tag long
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { onChartRequests, whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
 import { cases, sweep } from '../../support/all-cases.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 import { runKilled } from '../../support/commands/run-killed.js';
+import { runTar } from '../../support/zookeeper/archives.js';
+import { losingLab } from '../../support/zookeeper/lost-quorum.js';
 
 const lacking = whyNoKubernetes();
 const all = ['zk-0', 'zk-1', 'zk-2'];
@@ -183,6 +185,30 @@ describe.skipIf(lacking !== null)(
       await zk.expectAsInstalled();
     });
 
+    test('an archive of pods restores on hosts, and one of hosts on pods', sweep, async () => {
+      const zk = await install('archive');
+      await zk.write('/of-pods', 100, ['zk-0'], 50_000);
+      const [ofPods, ofHosts] = [join(zk.home, '../pods.tar.gz'), join(zk.home, '../hosts.tar.gz')];
+      const uids = await zk.uids();
+      expectStatus(await zk.run('backup', ofPods), 0);
+      expect(await zk.uids()).toEqual(uids);
+
+      const members = ['zk1', 'zk2', 'zk3'];
+      const hosts = await losingLab(members);
+      await hosts.write('zk1', '/of-hosts', 50);
+      expectStatus(await hosts.command('backup', ofHosts), 0);
+      await hosts.emptyDisks(...members);
+      for (const member of members) runTar(readFileSync(ofPods), '-xC', hosts.dataOf(member), 'version-2');
+      await hosts.start(...members);
+      await hosts.expectNodes(members, '/of-pods', 100);
+
+      expectStatus(await zk.run('recover', '--from-file', ofHosts, ...zk.confirm), 0);
+
+      expect(await zk.count('/of-hosts')).toEqual([50, 50, 50]);
+      expect(await zk.count('/of-pods')).toEqual([0, 0, 0]);
+      await zk.expectAsInstalled();
+    });
+
     test('five pods that a run has grown from three, while no container runs', sweep, async () => {
       const five = [...all, 'zk-3', 'zk-4'];
       const zk = await install('grown');
@@ -246,6 +272,9 @@ describe.skipIf(lacking !== null)(
         'if [ -e /tmp/strict ]; then printf srvr; else printf ruok; fi | nc -w 2 127.0.0.1 2181 | grep -q -e imok -e Mode';
       const zk = await install('ordered', { podManagementPolicy: 'OrderedReady', readiness });
       await zk.write('/before', 100);
+      const archive = join(zk.home, '../zk.tar.gz');
+      expectStatus(await zk.run('backup', archive), 0);
+      expect(String(runTar(readFileSync(archive), '-xO', 'version-2'))).toContain('/before/');
       await zk.inPod('zk-2', 'touch /tmp/strict');
       await zk.crash({ 'zk-0': badEpoch, 'zk-1': badEpoch });
       await expect.poll(() => zk.kubectl('get', 'pod', 'zk-2'), soon).toContain('0/1');

@@ -14,7 +14,7 @@ import { savedBackupSchema } from '../../../src/output/recovery/backup-document.
 import { viewOf } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import { quote } from '../../../src/remote/quote.js';
 import { cases, sweep } from '../../support/all-cases.js';
-import { begin } from '../../support/commands/command.js';
+import { begin, run } from '../../support/commands/command.js';
 import { checkedManifest, runTar } from '../../support/zookeeper/archives.js';
 import { losingLab } from '../../support/zookeeper/lost-quorum.js';
 
@@ -38,6 +38,7 @@ async function backupLab(members: readonly string[], version: string) {
       expect(end.status, end.err).toBe(0);
       expect([readdirSync(folder), statSync(file).mode & 0o777]).toEqual([['zk.tar.gz'], 0o600]);
       const archive = readFileSync(file);
+      expect(await run(lab.home, 'verify', file)).toMatchObject({ status: 0 });
       rmSync(file);
       return { archive, saved: savedBackupSchema.parse(JSON.parse(end.out)), said: end.err };
     },
