@@ -61,9 +61,9 @@ async function giveName(draft: string, file: string): Promise<void> {
 /** Resolves when the stream has taken the last byte. It does not end the stream. */
 export function intoStream<Result>(stream: Writable, stop: AbortSignal, fill: Fill<Result>): Promise<Result> {
   let isEmpty = true;
-  let settle: (error: unknown) => void = () => undefined;
+  let settle: ((error: unknown) => void) | undefined;
   // A stream that is destroyed does not answer a write that waits. Its error can come after the operation has ended.
-  stream.once('error', (error) => settle(error)).once('close', () => settle('the stream was closed'));
+  stream.once('error', (error) => settle?.(error)).once('close', () => settle?.('the stream was closed'));
   return fill({
     write: async (chunk) => {
       isEmpty = false;

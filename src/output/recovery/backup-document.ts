@@ -1,10 +1,11 @@
 // The result of `succession backup`.
 
+import { basename } from 'node:path/posix';
 import * as z from 'zod';
 import { countWords } from '../../model/wording.js';
 import { dataSizeWords, transactionWords } from '../../planner/recovery/recovery-wording.js';
 import { manifestSchema } from '../../servers/archive/manifest.js';
-import { sizeOf } from '../../servers/disk/disk-files.js';
+import { parseFileName, sizeOf } from '../../servers/disk/disk-files.js';
 import { type Document, paragraph, span } from '../text/document.js';
 
 export const savedBackupSchema = manifestSchema.extend({
@@ -17,7 +18,7 @@ export type SavedBackup = Readonly<z.infer<typeof savedBackupSchema>>;
 
 export function backupDocument({ cluster, file, member, last, files, notes }: SavedBackup): Document {
   const count = (kind: string): string =>
-    countWords(files.filter(({ path }) => path.startsWith(`version-2/${kind}.`)).length, kind);
+    countWords(files.filter(({ path }) => parseFileName(basename(path))?.kind === kind).length, kind);
   return {
     blocks: [
       paragraph([

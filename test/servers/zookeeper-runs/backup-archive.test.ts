@@ -22,6 +22,9 @@ const three = ['zk1', 'zk2', 'zk3'];
 const execute = promisify(execFile);
 const succession = join(import.meta.dirname, '../../../bin/succession');
 
+const shell = (line: string) => execute('bash', ['-o', 'pipefail', '-c', line], { encoding: 'buffer' });
+const statusOf = async (line: string) => String((await shell(`{ ${line}; } 2>&1; echo "status $?"`)).stdout);
+
 afterEach(() => void vi.unstubAllEnvs());
 
 async function backupLab(members: readonly string[], version: string) {
@@ -113,9 +116,6 @@ test('a pipe, Ctrl-C, damaged followers, a new member, and a lost quorum', async
   await lab.write(leader, '/app', 600);
   const cluster = ['--cluster', lab.lab.clusterFile];
   const toOutput = quote(succession, 'backup', '-', '--home', lab.home, ...cluster);
-  const shell = (line: string) => execute('bash', ['-o', 'pipefail', '-c', line], { encoding: 'buffer' });
-  const statusOf = async (line: string) =>
-    String((await shell(`{ ${line}; } 2>&1; echo "status $?"`)).stdout);
 
   const piped = await shell(`${toOutput} | cat`);
   expect(checkedManifest(piped.stdout).member).toBe(first);
