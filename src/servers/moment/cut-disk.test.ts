@@ -145,3 +145,10 @@ test.each([
   const files = { 'snapshot.5': snapshotWith({ '/a': {} }), ...history(`${first}, 2 delete /a`, 6) };
   expect(await cut(files, deletion)).toMatchObject({ doubt });
 });
+
+test('a gap after a deletion can hide a later one', async () => {
+  const files = { ...history('1 create /a, 2 delete /a, 1 create /a'), ...history('1 open', 8) };
+  expect(await cut(files, deletion)).toMatchObject({
+    doubt: expect.stringContaining('later deletion') as unknown,
+  });
+});

@@ -77,14 +77,11 @@ export async function findDeletion(disk: DiskFiles, path: string): Promise<CutPl
     later !== undefined &&
       `${path} was created again, and the last deletion below it began with ${markWords(later)}. To undo only that one, use --before ${zxidText(later.zxid)} instead.`,
   ]);
-  const gap = starts.findLast(
-    ({ zxid, at }) =>
-      !isFirstOfAll(zxid) && at > first.at - maxPauseMs && (zxid <= last.zxid || !last.deletesTop),
-  );
+  const gap = starts.findLast(({ zxid, at }) => !isFirstOfAll(zxid) && at > first.at - maxPauseMs);
   const isSeen = gap === undefined || (await isBeginningLogged(disk, steps, gap, first));
   const doubt = isSeen
     ? null
-    : `The logs lack transactions before ${markWords(gap)}, so the deletion can have begun earlier.`;
+    : `The logs lack transactions before ${markWords(gap)}, so ${gap.zxid > last.zxid ? 'they can lack a later deletion' : 'the deletion can have begun earlier'}.`;
   return { kind: 'found', zxid: first.zxid, notes, doubt };
 }
 
