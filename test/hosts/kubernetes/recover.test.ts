@@ -209,6 +209,19 @@ describe.skipIf(lacking !== null)(
       await zk.expectAsInstalled();
     });
 
+    test('pods go back to a time', sweep, async () => {
+      const zk = await install('moment');
+      await zk.write('/before', 100);
+      const time = new Date().toISOString();
+      await zk.write('/later', 10);
+
+      expectStatus(await zk.run('recover', '--before', time, ...zk.confirm), 0);
+
+      expect(await zk.count('/before')).toEqual([100, 100, 100]);
+      expect(await zk.count('/later')).toEqual([0, 0, 0]);
+      await zk.expectAsInstalled();
+    });
+
     test('five pods that a run has grown from three, while no container runs', sweep, async () => {
       const five = [...all, 'zk-3', 'zk-4'];
       const zk = await install('grown');
