@@ -7,7 +7,7 @@ import { resumeRun, rollbackRun } from '../engine/lifecycle/lifecycle.js';
 import { wayBack } from '../engine/lifecycle/way-back.js';
 import { isWorkedOn } from '../engine/lock/process-lock.js';
 import { ownLab } from '../lab/processes/daemon-client.js';
-import { readCluster, followCommandTimeout } from './cluster/cluster-file.js';
+import { readClusterOfRun } from './cluster/cluster-file.js';
 import { chooseOpenRun } from './history/choose-run.js';
 import { readRun } from './history/run-report.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
@@ -113,8 +113,7 @@ async function continueRun(
       `The lab of run ${folder.run} has ended, so the run can't be continued. Rehearse again.`,
     );
   try {
-    await followCommandTimeout(state.clusterFile);
-    const cluster = await readCluster(clusterFile, context.signal);
+    const cluster = await readClusterOfRun(clusterFile, state, context.signal);
     cluster.moves?.follow(machinesNow(state));
     const giveUpDisk = givenUpDisksIn(state.plan, request.giveUpDisk);
     const choices = await continuedChoices(context, folder, state, { ...request, giveUpDisk });

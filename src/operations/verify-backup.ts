@@ -61,7 +61,10 @@ async function judge(
   const reason = content.damage?.reason ?? 'it has no snapshot with data, and no transaction';
   if (disk.kind !== 'damaged')
     return { verdict: 'unusable', fault: { reason, remedy: 'use another backup' }, last: null, manifest };
-  const remedy =
-    'use another backup. If you have none, `succession recover` takes this one with --allow-damaged-source';
+  const better =
+    disk.damage.kind === 'no-logs'
+      ? 'the snapshot is valid, but can have only parts of the writes during which it was made. Prefer a backup with logs'
+      : 'use another backup';
+  const remedy = `${better}. If you have none, \`succession recover\` takes this one with --allow-damaged-source`;
   return { verdict: 'damaged', fault: { reason, remedy }, last: disk.last, manifest };
 }

@@ -11,7 +11,7 @@ import { type NameServer, votersIn } from './server-lines.js';
 /** `ZooDefs.OpCode`, releases 3.5.0 to 3.9. */
 const reconfig = 16;
 /** `ZooDefs.CONFIG_NODE`. All clients can read it. Only a super user can write it, unless the servers skip ACLs. */
-const configurationNode = '/zookeeper/config';
+export const configurationNode = '/zookeeper/config';
 /** Java's null text. */
 const noText = encodeInt(-1);
 

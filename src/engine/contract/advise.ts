@@ -19,9 +19,10 @@ export interface Trouble {
    * - `possible`: the members that are not lost serve, or can.
    * - `lost`: too few of them can serve.
    * - `without-data`: too few of them still have data.
+   * - `all-empty`: none of them has data.
    * - `unseen`: no host answers, so the fault can be on this side.
    */
-  readonly quorum: 'possible' | 'lost' | 'without-data' | 'unseen';
+  readonly quorum: 'possible' | 'lost' | 'without-data' | 'all-empty' | 'unseen';
   /** The members that the operator would have to give up. */
   readonly lost: readonly LostMember[];
   /** Those that a run has given up already. */
@@ -61,6 +62,16 @@ export function advise(trouble: Trouble): readonly OfferedCommand[] {
       ];
     case 'without-data':
       return [...plain, ...recoveries(trouble)];
+    case 'all-empty':
+      return [
+        ...plain,
+        offer(
+          { kind: 'restore-archive' },
+          'no member has data. Unless their disks come back, restore an archive. The command shows its plan and asks first',
+          clusterFile,
+        ),
+        offer({ kind: 'try-recovery', lost: [] }, 'to see whether the hosts still have backups', clusterFile),
+      ];
     case 'lost':
       return [
         ...correctionsFirst(trouble),

@@ -20,6 +20,7 @@ export type NextCommand =
     }
   | { readonly kind: 'abandon' | 'approve' | 'watch' | 'show'; readonly run: string }
   | { readonly kind: 'status' | 'agents' }
+  | { readonly kind: 'restore-archive' }
   | { readonly kind: 'explain'; readonly code: string }
   /** Replaces each machine that is gone, and rebuilds the other servers. */
   | { readonly kind: 'repair'; readonly lost: readonly LostMember[] }
@@ -103,6 +104,8 @@ function wordsOf(next: NextCommand): readonly string[] {
     case 'recover':
     case 'try-recovery':
       return ['recover', ...replacements(next.lost)];
+    case 'restore-archive':
+      return ['recover --from-file FILE'];
     case 'recover-from-disk':
       return ['recover --from-disk', next.host, ...optional('--before', next.before)];
     case 'restore-backup':

@@ -4,6 +4,9 @@ import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { ReachabilityMonitor } from '../../clients/reachability-monitor.js';
+import type { RunState } from '../../engine/journal/run-state.js';
+import { addressesIn } from '../../model/ensemble.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { ClusterFile, FindEarlierFiles, LiveCluster } from '../../platforms/contract/live-cluster.js';
 import type { OperationContext } from '../operate.js';
 import { badInput, valueOf } from '../problem.js';
@@ -70,17 +73,31 @@ export async function readClusterInOutage(
   return valueOf(await within(30_000, context.signal, (signal) => described.open(signal, monitor, earlier)));
 }
 
-/** A run has a copy of its cluster file, but an operator raises `commandTimeout` in the original, which can be gone. */
-export async function followCommandTimeout(original: string): Promise<void> {
+/**
+ * The cluster of a run, from the run's `copy` of its file. An operator raises `commandTimeout` in the original, which can be
+ * gone. A recovery also takes the logins from there, because restored data can have other ACLs.
+ */
+export async function readClusterOfRun(
+  copy: string,
+  { clusterFile, plan }: RunState,
+  stop: AbortSignal,
+): Promise<LiveCluster> {
   // To read /dev/stdin would wait for input.
-  const found = await stat(original).catch(() => null);
-  if (found?.isFile() === true) await loadWithTimeout(original);
+  const found = await stat(clusterFile).catch(() => null);
+  const original = found?.isFile() === true ? await loadWithTimeout(clusterFile) : null;
+  const servers = addressesIn(plan.from, plan.to);
+  const isSameCluster =
+    original?.ok === true && original.value.members.every((member) => servers.includes(member));
+  const described = valueOf(
+    await loadWithTimeout(copy, isSameCluster && recoveryOf(plan) !== null ? clusterFile : undefined),
+  );
+  return valueOf(await within(30_000, stop, (signal) => described.open(signal)));
 }
 
-async function loadWithTimeout(file: string): Promise<Checked<ClusterFile>> {
+async function loadWithTimeout(file: string, loginsFrom?: string): Promise<Checked<ClusterFile>> {
   // `plan` without a cluster starts faster without the YAML parser.
   const { loadClusterFile } = await import('../../platforms/read-cluster.js');
-  const described = await loadClusterFile(file);
+  const described = await loadClusterFile(file, loginsFrom);
   if (described.ok) allowCommands(described.value.commandTimeoutMs);
   return described;
 }

@@ -33,13 +33,10 @@ export function backupVerificationDocument({
       ? 'It has no manifest, so nothing shows its cluster, or whether it has the last log of its server.'
       : `It is a backup of ${manifest.cluster} (ZooKeeper ${manifest.zookeeper}), taken from ${manifest.member} at ${timeWords(manifest.createdAt)}. All files have the checksums of its manifest.`;
   return {
-    title: `The backup in ${file} is ${verdict}`,
+    title: `The backup in ${file} is ${verdict === 'damaged' ? 'not whole' : verdict}`,
     blocks: compact([
       fault !== null && paragraph([span('bad', 'Fault'), `: ${fault.reason}.`]),
-      last !== null &&
-        paragraph(
-          `Its newest valid snapshot and the later logs lead to transaction ${transactionWords(last)}. ${ofManifest}`,
-        ),
+      last !== null && paragraph(`Its data reach up to transaction ${transactionWords(last)}. ${ofManifest}`),
       fault !== null && paragraph([span('strong', 'Next'), `: ${fault.remedy}.`]),
     ]),
     sections: [],

@@ -7,12 +7,23 @@ import { pastMomentWords, timeWords } from '../../planner/recovery/recovery-word
 import type { Recovery, Cut } from '../../planner/recovery/recovery.js';
 import { section, span, type Block, type Section, paragraph, table } from '../text/document.js';
 
-/** Empty if the source has no manifest. */
+const ofAcls =
+  'The servers get its znodes, but not its server list. If its ACLs demand a login, your clients and the cluster file need that.';
+
+/** Empty if the source is on a host. */
 export function originBlocks(
   plan: Pick<Plan, 'cluster' | 'zookeeper'>,
-  { origin }: Recovery,
+  { origin, source }: Recovery,
 ): readonly Block[] {
-  if (origin === undefined) return [];
+  if (origin === undefined)
+    return 'path' in source
+      ? [
+          paragraph([
+            span('warn', 'Nothing shows from which cluster it is'),
+            `, because it has no manifest. ${ofAcls}`,
+          ]),
+        ]
+      : [];
   const { cluster, zookeeper, members, createdAt, isOtherCluster } = origin;
   const version =
     zookeeper === plan.zookeeper
@@ -30,14 +41,14 @@ export function originBlocks(
   return [
     paragraph([
       span('bad', 'It is a backup of another cluster'),
-      `: ${cluster}, with ${formatList(members)}, ${taken}${doubt} The servers get its znodes and their ACLs, but not its server list.`,
+      `: ${cluster}, with ${formatList(members)}, ${taken}${doubt} ${ofAcls}`,
     ]),
   ];
 }
 
-/** `at least 12 later transactions, among them 9 writes to znodes`. Clients write on, and logs can have gaps. */
+/** `at least 12 later transactions, among them 9 writes of clients`. Clients write on, and logs can have gaps. */
 export function givenUpCountWords({ givenUpTransactions, givenUpWrites }: Cut): string {
-  return `at least ${countWords(givenUpTransactions, 'later transaction')}, among them ${countWords(givenUpWrites, 'write')} to znodes`;
+  return `at least ${countWords(givenUpTransactions, 'later transaction')}, among them ${countWords(givenUpWrites, 'write')} of clients`;
 }
 
 /** Empty if the recovery keeps all transactions of its source. */
@@ -54,7 +65,7 @@ export function cutSections({ source: { cut, last } }: Recovery): readonly Secti
   return section(
     'Transactions around the cut',
     paragraph(
-      `The whole tree goes back to before ${pastMomentWords(cut.moment)}. That gives up ${givenUpCountWords(cut)}.`,
+      `The whole tree goes back to before ${pastMomentWords(cut.moment)}. That gives up ${givenUpCountWords(cut)}. The table has the two neighbours of the cut, and the nearest writes.`,
     ),
     table(['', 'zxid', "leader's time (UTC)", 'kind', 'path'], rows),
   );

@@ -65,7 +65,11 @@ function repairCommands(
   if (ofResize.length > 0) return ofResize;
   if (seesNoQuorum(status)) {
     const isDataLost = lacksDataForQuorum(status);
-    const quorum = isDataLost ? 'without-data' : 'lost';
+    const quorum = members.every(({ empty }) => empty === true)
+      ? 'all-empty'
+      : isDataLost
+        ? 'without-data'
+        : 'lost';
     // The members can have changed since the run has named its commands.
     const plain =
       isDataLost && openRun?.isRecovery !== true

@@ -93,7 +93,7 @@ const cutSchema = z.object({
   /** Some transactions on each side of the cut. */
   kept: z.array(shownTransactionSchema).readonly(),
   givenUp: z.array(shownTransactionSchema).readonly(),
-  /** How many later transactions the logs of the source had for the plan, and how many of them change znodes. */
+  /** How many later transactions the logs of the source had for the plan, and how many change other znodes than ours. */
   givenUpTransactions: count,
   givenUpWrites: count,
 });

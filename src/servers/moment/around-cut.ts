@@ -11,7 +11,11 @@ const searched = 1000n;
 const maxPathLength = 300;
 
 /** Shows the two neighbours of the cut, and apart from them only writes. Throws as `open` does. */
-export async function aroundCut(disk: DiskFiles, cut: bigint): Promise<Omit<Cut, 'moment' | 'snapshot'>> {
+export async function aroundCut(
+  disk: DiskFiles,
+  cut: bigint,
+  ownNode: string,
+): Promise<Omit<Cut, 'moment' | 'snapshot'>> {
   let kept: readonly ShownTransaction[] = [];
   const givenUp: ShownTransaction[] = [];
   let [previous, givenUpTransactions, givenUpWrites] = [0n, 0, 0];
@@ -25,7 +29,7 @@ export async function aroundCut(disk: DiskFiles, cut: bigint): Promise<Omit<Cut,
     }
     if (givenUp.length < (changes.length > 0 ? shownOnEachSide : 1)) givenUp.push(shown(record, changes));
     givenUpTransactions += 1;
-    givenUpWrites += Number(changes.length > 0);
+    givenUpWrites += Number(changes.some(({ path }) => !`${path}/`.startsWith(`${ownNode}/`)));
     return 'next';
   });
   return { kept, givenUp, givenUpTransactions, givenUpWrites };

@@ -12,6 +12,7 @@ async function cut(files: Files, moment: PastMoment) {
   return cutDisk(disk, moment, {
     read: (part) => readDisk(part, { transfer: 'as-needed' }),
     acceptsDamage: false,
+    ownNode: '/succession',
   });
 }
 
@@ -150,5 +151,15 @@ test('a gap after a deletion can hide a later one', async () => {
   const files = { ...history('1 create /a, 2 delete /a, 1 create /a'), ...history('1 open', 8) };
   expect(await cut(files, deletion)).toMatchObject({
     doubt: expect.stringContaining('later deletion') as unknown,
+  });
+});
+
+test('routine deletions after the mistake do not hide it, and our own writes are not counted', async () => {
+  const routine = '1 create /a/lock, 1 delete /a/lock, '.repeat(3);
+  expect(
+    await cut(history(`1 create /a, 2 delete /a/0, 2 delete /a/1, ${routine}3 set /succession/x`), deletion),
+  ).toMatchObject({
+    notes: expect.arrayContaining([expect.stringMatching(/larger.*2 znodes.*--before 0x2 /)]) as unknown,
+    cut: { givenUpTransactions: 2, givenUpWrites: 1 },
   });
 });

@@ -25,13 +25,15 @@ export interface CutDisk extends Extract<CutPlace, { readonly kind: 'found' }> {
 interface CutOptions {
   readonly read: (part: DiskFiles) => Promise<DiskReading>;
   readonly acceptsDamage: boolean;
+  /** The znode of Succession, whose writes are not counted. */
+  readonly ownNode: string;
 }
 
 /** Read-only. Throws as `open` does. */
 export async function cutDisk(
   disk: DiskFiles,
   moment: PastMoment,
-  { read, acceptsDamage }: CutOptions,
+  { read, acceptsDamage, ownNode }: CutOptions,
 ): Promise<CutDisk | CutMiss> {
   const place = await placeOf(disk, moment);
   if (place.kind === 'miss') return place;
@@ -41,7 +43,7 @@ export async function cutDisk(
   if (content.kind === 'unknown') return { kind: 'miss', reason: content.reason };
   if (!isUsable(content.disk) || (start === null && content.epochChanges[0]?.after === 0n && !acceptsDamage))
     return outOfReach(disk, zxid);
-  const around = await aroundCut(disk, zxid);
+  const around = await aroundCut(disk, zxid, ownNode);
   const cut = { moment, snapshot: start === null ? null : zxidText(start), ...around };
   const { last } = content.disk;
   // The plan names the damage, and the last transaction before it.

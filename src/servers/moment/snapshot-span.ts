@@ -6,6 +6,7 @@
 // From 3.6, a snapshot names its last complete transaction. On all versions, its znodes show each later write: a creation or a new value
 // by its zxid, a new access list by its counter, and a deletion by the absence of a znode that the logs delete.
 
+import { configurationNode } from '../../clients/zookeeper/reconfigure.js';
 import { type DiskFile, type DiskFiles, newestFirst } from '../disk/disk-files.js';
 import { ByteWindow, FormatError } from '../disk/formats/byte-window.js';
 import { snapshotEnd, uncompressed } from '../disk/formats/snapshot-format.js';
@@ -45,7 +46,7 @@ export async function snapshotSpan(disk: DiskFiles, snapshot: DiskFile): Promise
   try {
     await forEachZnode(window, (path, { acl }, zxids) => {
       // Its zxid is the version of the server list.
-      if (path !== '/zookeeper/config') zxids.forEach((zxid) => shows(zxid));
+      if (path !== configurationNode) zxids.forEach((zxid) => shows(zxid));
       meanwhile.deletions.delete(path);
       shows(meanwhile.accessLists.get(aclKey(path, zxids[0] > snapshot.zxid ? zxids[0] : 0n, acl)));
     });

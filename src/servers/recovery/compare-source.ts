@@ -8,17 +8,20 @@ import { firstRunAfter } from '../disk/log-ends.js';
 import { unknownBecause } from '../disk/read-disk.js';
 import { diskOwnerOf } from '../read/disk-site.js';
 import { knownServer, type SiteHosts } from '../site.js';
+import { clearingZxid } from './clear-config.js';
 
 /** `services`: the recovered servers, which all serve. Read-only. */
 export async function compareWithSource(
   hosts: SiteHosts,
-  { source, epoch }: RecoveryChoice,
+  choice: RecoveryChoice,
   services: readonly ServiceObservation[],
 ): Promise<SourceComparison> {
+  const { source, epoch } = choice;
+  const last = clearingZxid(hosts.cluster.zookeeper.version, choice) ?? BigInt(source.last.zxid);
   const recorded = source.integrity?.digest ?? null;
   if (recorded === null) return { kind: 'not-compared', because: 'no-digest' };
   const leader = services.find(({ mode }) => mode === 'leader' || mode === 'standalone');
-  const served = leader ? await firstDigestOn(hosts, leader.address, BigInt(source.last.zxid), epoch) : null;
+  const served = leader ? await firstDigestOn(hosts, leader.address, last, epoch) : null;
   if (served !== null) return { kind: served === recorded ? 'equal' : 'differs', by: 'first-transaction' };
   // While a server loads a log, it compares its tree with the digest in each transaction (`DataTree.compareDigest`).
   const counts = services.flatMap(({ digestMismatches }) => digestMismatches ?? []);

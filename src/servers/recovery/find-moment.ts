@@ -1,5 +1,6 @@
 // Chooses the disk, the backup or the archive that reaches back to the moment of `--before` or `--before-delete`.
 
+import { ownNode } from '../../clients/zookeeper/access.js';
 import { invariant } from '../../model/invariant.js';
 import { pastMomentWords, recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
 import type { RecoverySource, SourcePlace, PastMoment } from '../../planner/recovery/recovery.js';
@@ -34,7 +35,7 @@ export interface FoundSource {
 
 /** Each member purges and writes snapshots at its own times. So the first candidate without damage and doubt wins. Read-only. */
 export async function findMoment(
-  { say }: ReadingHosts,
+  { say, cluster }: ReadingHosts,
   search: SourceSearch,
   candidates: readonly SourceCandidate[],
   before: PastMoment,
@@ -46,7 +47,11 @@ export async function findMoment(
     content: { at, files, highestEpoch },
   } of candidates) {
     const open = countingOpen(at, readingProgress(`${at.name}: searched`, sizeOf(files), say));
-    const options = { acceptsDamage, read: (part: DiskFiles) => readOnce(part, say) };
+    const options = {
+      acceptsDamage,
+      ownNode: ownNode({ node: cluster.security?.node }),
+      read: (part: DiskFiles) => readOnce(part, say),
+    };
     const result = await cutDisk({ ...at, open }, before, options).catch(unknownBecause);
     if (result.kind !== 'found') {
       misses.push(
@@ -88,12 +93,16 @@ function momentNotFound(
   const next = [
     'an archive from before that moment has older data: name it with --from-file FILE, and name no moment',
   ];
-  const { failure } = sourceRefusal(
-    search,
-    `the data from before ${pastMomentWords(before)} were not found`,
-    next,
-    commands,
-  );
+  const message = `the data from before ${pastMomentWords(before)} were not found`;
+  const { failure } =
+    before.kind === 'time' && before.at > Date.now()
+      ? sourceRefusal(
+          search,
+          message,
+          ['that time is in the future. Check its day, and name its time zone'],
+          [],
+        )
+      : sourceRefusal(search, message, next, commands);
   return {
     kind: 'refused',
     failure: {

@@ -111,7 +111,13 @@ function damagedSource(
   const disks = isOwnDisk
     ? survivingDisks(search)
     : [{ ...content.disk, host: words }, ...survivingDisks(search)];
-  return sourceRefusal(search, `${subject} ${damage.reason}`, next, [...whole, ...backups, accept], disks);
+  return sourceRefusal(
+    search,
+    `${subject} ${damage.reason}`,
+    next,
+    'path' in source ? [accept, ...whole, ...backups] : [...whole, ...backups, accept],
+    disks,
+  );
 }
 
 function latestData(search: SourceSearch, [{ place, content }]: Candidates): FoundSource | SourceRefused {

@@ -19,6 +19,7 @@ import type { Plan } from '../../planner/plan.js';
 import { isUsable } from '../../planner/recovery/choose-disk.js';
 import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
 import { shellFile } from '../../remote/shell-file.js';
+import { clearingLog } from './clear-config.js';
 import { compareRecoveredData } from './compare-data.js';
 import { compareDisks } from './compare-disks.js';
 import { copyData, diskWorkLimitMs } from './copy-data.js';
@@ -29,7 +30,7 @@ import type { RecoverySite, SiteWork, SiteTask } from './recovery-site.js';
 import { leadersAmong } from './survey-result.js';
 
 const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url));
-const newDataFile = shellFile(new URL('./shell/new-data.sh', import.meta.url), ['epoch']);
+const newDataFile = shellFile(new URL('./shell/new-data.sh', import.meta.url), ['epoch', 'added_log']);
 
 /** `limitMs`: how long an observer can take until it serves. */
 export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery, limitMs: number): RunTasks {
@@ -158,9 +159,14 @@ function copySource({ hosts, recovery, targets, context }: SiteWork): Promise<Ou
 }
 
 function replaceData(site: RecoverySite, work: SiteWork): Promise<Outcome> {
-  const { epoch, source } = choiceOf(work.context);
+  const choice = choiceOf(work.context);
+  const { epoch, source } = choice;
+  const added = clearingLog(site.cluster.zookeeper.version, work.recovery, choice);
   return site.replace(work, {
-    library: newDataFile({ epoch }),
+    library: newDataFile({
+      epoch,
+      added_log: added === null ? '' : `log.${added.zxid.toString(16)} ${added.bytes.toString('base64')}`,
+    }),
     stamp: `${work.hosts.run}/1`,
     limitMs: diskWorkLimitMs(source.bytes),
   });

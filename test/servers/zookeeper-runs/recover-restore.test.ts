@@ -2,6 +2,7 @@
 // @module-tag long
 
 import { appendFileSync, cpSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
@@ -49,6 +50,7 @@ test('a folder of the operator restores an ensemble that has lost every disk', a
   await lab.emptyDisks('zk1', 'zk2');
   await lab.order('wipe', 'zk3');
 
+  expect((await lab.command('status')).out).toContain('recover --from-file FILE');
   const without = await lab.command('recover', '--confirm', 'test');
   expect([without.status, without.err]).toEqual([5, expect.stringContaining('--from-folder PATH')]);
   const empty = await lab.command('recover', '--from-folder', lab.dataOf('zk1'), '--confirm', 'test');
@@ -149,6 +151,7 @@ test('an archive restores new hosts and another cluster, and no server contacts 
   );
   expect(moved.recovery?.origin).toMatchObject({ isOtherCluster: false });
   await first.expectNodes(added, '/before', 20);
+  finishedReport(await first.command('apply', '--rebuild', 'zk5', '--yes', '-o', 'json'));
   await first.order('kill', ...added);
 
   const contacts: string[] = [];
@@ -159,17 +162,69 @@ test('an archive restores new hosts and another cluster, and no server contacts 
       await once(server.listen(port, dial), 'listening');
     }
   const others = ['a', 'b', 'c'];
-  const second = await losingLab(others, [], reconfigured);
+  const second = await losingLab(others, [], { version: '3.9' });
   expect((await second.command('recover', '--from-file', archive, '--dry-run')).out).toMatch(
     /backup of another cluster: test, with zk/,
   );
-  await second.recover('--from-file', archive);
+  const { tasks } = await second.recover('--from-file', archive);
+  expect(tasks.flatMap(({ outputs }) => outputs.dataComparison?.withSource.kind ?? [])).toEqual(['equal']);
+  // Curator's clients follow this list.
+  const expectOwnLists = async (): Promise<void> => {
+    for (const member of others) {
+      const { value } = await second.on(member, (connection) => readNode(connection, '/zookeeper/config'));
+      expect(value.toString()).not.toContain(viewOf(first.lab.cluster, 'zk2').dial);
+    }
+  };
+  await expectOwnLists();
+  expect(await second.command('status', '--deep')).toMatchObject({ status: 0 });
   // An empty member gets the transactions of the archive from its leader.
   await second.emptyDisks('a');
   await second.start('a');
   await second.elect(1, ...others);
   await second.expectNodes(others, '/before', 20);
-  const { value } = await second.on('a', (connection) => readNode(connection, '/zookeeper/config'));
-  expect(value.toString()).toContain(`=${viewOf(second.lab.cluster, 'a').dial}:`);
+  await expectOwnLists();
   expect(contacts).toEqual([]);
 }, 400_000);
+
+test('after data with a locked root, resume takes the login from the cluster file, and a single server can grow', async () => {
+  const lab = await losingLab(['zk1'], ['zk2', 'zk3']);
+  const { cluster, clusterFile } = lab.lab;
+  const { dial, ports } = viewOf(cluster, 'zk1');
+  await lab.write('zk1', '/before', 5);
+  const lock = `from kazoo import client, security
+zk = client.KazooClient('${dial}:${ports.clientPort}')
+zk.start()
+zk.set_acls('/', [security.make_digest_acl('root', 'pw', all=True), *security.READ_ACL_UNSAFE])
+zk.stop()`;
+  execFileSync('/usr/bin/python3', ['-c', lock]);
+  const [archive, credentialsFile] = [join(lab.home, 'locked.tar.gz'), join(lab.home, 'login')];
+  expect(await lab.command('backup', archive)).toMatchObject({ status: 0 });
+  await lab.emptyDisks('zk1');
+
+  const stopped = await lab.command('recover', '--from-file', archive, '--confirm', 'test');
+  expect([stopped.status, stopped.err + stopped.out]).toEqual([
+    4,
+    expect.stringContaining('zookeeper.credentialsFile'),
+  ]);
+  writeFileSync(credentialsFile, 'root:pw', { mode: 0o600 });
+  writeFileSync(
+    clusterFile,
+    renderClusterFile({ ...cluster, zookeeper: { ...cluster.zookeeper, credentialsFile } }),
+  );
+  finishedReport(await run(lab.home, 'resume', '-o', 'json'));
+
+  finishedReport(
+    await lab.command(
+      'apply',
+      '--add',
+      'zk2,zk3',
+      '--allow-outage',
+      '--confirm',
+      'test',
+      '--yes',
+      '-o',
+      'json',
+    ),
+  );
+  await lab.expectNodes(members, '/before', 5);
+});

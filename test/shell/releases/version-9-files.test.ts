@@ -1,6 +1,7 @@
 // test/fixtures/kept-disk has the journal of a rebuild that kept a disk, and test/fixtures/recovery-before that of the recovery
 // from its older log. test/fixtures/mesos-restart and dcos-recovery are runs on DC/OS, with the operator's host and folder renamed. Real servers ran.
 // The two on Kubernetes are `--keep-pods` and the end of a half-done growth, with the operator's folder renamed.
+// test/fixtures/archive-recovery is `--from-file` with `--before-delete`, with the operator's host and folder renamed.
 // Never edit them: every later release must read them, and no earlier one may misread them.
 
 import { cpSync, readFileSync } from 'node:fs';
@@ -12,6 +13,7 @@ import { acceptedBy, checkout, jsonOf, publishedSchema, scratchFolder, successio
 test.each([
   ['kept-disk', /recover --from-backup disk-\d+ --from-disk zk1 --before 0x/],
   ['recovery-before', /the kept disk-\d+ on zk1 before 0x/],
+  ['archive-recovery', /before the deletion of \/jobs/],
   ['mesos-restart', /estarting the Mesos master on 172/],
   ['dcos-recovery', /registry from 172.31.16.60/],
   ['kubernetes-kept-pods', /Restart 3 of 3 pods/],

@@ -46,7 +46,10 @@ test('a recovery keeps the data that it has put in place', async () => {
   for (const name of ['log.1', 'complete']) put(join(data, 'succession-recovery/run', name), 'recovered');
   const script = [
     setAsideLibrary,
-    shellFile(at('../../../servers/recovery/shell/new-data.sh'), ['epoch'])({ epoch: '9' }),
+    shellFile(at('../../../servers/recovery/shell/new-data.sh'), ['epoch', 'added_log'])({
+      added_log: '',
+      epoch: '9',
+    }),
     shellFile(at('./shell/replace-pod-data.sh'), ['server_id', 'new_stamp'])({
       server_id: '1',
       new_stamp: 'run/1',

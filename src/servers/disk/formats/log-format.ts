@@ -82,6 +82,14 @@ export function opensSession(content: Buffer): boolean {
   return transactionType(content) === createSession;
 }
 
+/** A whole log with one transaction. */
+export function logWithRecord(content: Buffer): Buffer {
+  const prefix = Buffer.alloc(recordPrefixBytes);
+  prefix.writeUInt32BE(adler32(content), 4);
+  prefix.writeInt32BE(content.length, 8);
+  return Buffer.concat([logHeader, prefix, content, Buffer.of(endOfRecord)]);
+}
+
 /** Only a file that is no log has more runs than this. They are then not listed, and count as damage. */
 const maxRuns = 10_000;
 

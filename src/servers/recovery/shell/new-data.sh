@@ -3,7 +3,8 @@
 . ./claim.sh
 . ../../keep/shell/set-aside.sh
 
-: "${epoch?}" # The number for currentEpoch and acceptedEpoch.
+: "${epoch?}"     # The number for currentEpoch and acceptedEpoch.
+: "${added_log?}" # NAME BASE64 of one more log, or empty.
 
 # move_files FROM TO PATTERN
 move_files() {
@@ -25,6 +26,7 @@ replace_data() {
   make_folder "$log/version-2" "$log_owner"
   move_files "$new_snapshots" "$data/version-2" 'snapshot.*'
   move_files "$new_logs" "$log/version-2" 'log.*'
+  [ -z "$added_log" ] || write_file "$log/version-2/${added_log% *}" "${added_log#* }"
   for epoch_file in acceptedEpoch currentEpoch; do
     write_file "$data/version-2/$epoch_file" "$(printf %s "$epoch" | encode)"
   done

@@ -66,7 +66,7 @@ export function mesosFaultWords({ kind, seen }: MesosFault): string {
 }
 
 export function mesosLogRemedy(where: string): string {
-  return `read \`journalctl -u dcos-mesos-master\` on ${where}. If the unit is stopped, run \`systemctl start dcos-mesos-master\`. Its logs recover once a quorum of Mesos masters runs`;
+  return `read \`journalctl -u dcos-mesos-master\` on ${where}. If the unit is installed but stopped, run \`systemctl start dcos-mesos-master\`. Its logs recover once a quorum of Mesos masters runs`;
 }
 
 export const replicaRemedy =
