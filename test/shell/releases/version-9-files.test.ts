@@ -33,3 +33,12 @@ test.each([
   expect(newest).toBeDefined();
   expect(acceptedBy('6cb56184', 'journal-record', newest)).toBe(false);
 });
+
+test('the stored archive is whole', async () => {
+  const archive = join(checkout, 'test/fixtures/archive-recovery/now.tar.gz');
+  const { out } = await succession(scratchFolder(), 'verify', archive, '-o', 'json');
+  expect(publishedSchema('backup-verification').parse(jsonOf(out))).toMatchObject({
+    verdict: 'whole',
+    manifest: { cluster: 'lab' },
+  });
+});
