@@ -79,17 +79,17 @@ export async function readClusterInOutage(
  */
 export async function readClusterOfRun(
   copy: string,
-  { clusterFile, plan }: RunState,
+  { clusterFile: path, plan }: RunState,
   stop: AbortSignal,
 ): Promise<LiveCluster> {
   // To read /dev/stdin would wait for input.
-  const found = await stat(clusterFile).catch(() => null);
-  const original = found?.isFile() === true ? await loadWithTimeout(clusterFile) : null;
+  const found = await stat(path).catch(() => null);
+  const original = found?.isFile() === true ? await loadWithTimeout(path) : null;
   const servers = addressesIn(plan.from, plan.to);
   const isSameCluster =
     original?.ok === true && original.value.members.every((member) => servers.includes(member));
   const described = valueOf(
-    await loadWithTimeout(copy, isSameCluster && recoveryOf(plan) !== null ? clusterFile : undefined),
+    await loadWithTimeout(copy, isSameCluster && recoveryOf(plan) !== null ? path : undefined),
   );
   return valueOf(await within(30_000, stop, (signal) => described.open(signal)));
 }

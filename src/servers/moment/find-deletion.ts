@@ -75,20 +75,16 @@ function deletionNotes(path: string, steps: readonly SubtreeStep[], chosen: Dele
     largest !== undefined &&
       largest.znodes > chosen.znodes &&
       largest.first !== earlier?.first &&
-      `A larger deletion there is not undone. It ${deletionWords(largest)}. If that is the mistake, ${instead(largest)}.`,
+      `A larger deletion there is not undone. It ${deletionWords(largest)}. If that is the mistake, use --before ${zxidText(largest.first.zxid)} instead.`,
     earlier !== undefined &&
-      `The deletion before it is not undone. It ${deletionWords(earlier)}. If that belongs to the mistake, ${instead(earlier)}.`,
+      `The deletion before it is not undone. It ${deletionWords(earlier)}. If that belongs to the mistake, use --before ${zxidText(earlier.first.zxid)} instead.`,
     later !== undefined &&
-      `${path} was created again, and the largest deletion since then ${deletionWords(later)}. To go back only that far, ${instead(later)}.`,
+      `${path} was created again, and the largest deletion since then ${deletionWords(later)}. To go back only that far, use --before ${zxidText(later.first.zxid)} instead.`,
   ]);
 }
 
 function deletionWords({ first, znodes }: Deletion): string {
   return `began with ${markWords(first)}, and removed ${countWords(znodes, 'znode')}`;
-}
-
-function instead({ first }: Deletion): string {
-  return `use --before ${zxidText(first.zxid)} instead`;
 }
 
 /** Whether the session of the first step has begun, or has written in the subtree, between the gap and that step. */
