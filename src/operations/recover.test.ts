@@ -43,7 +43,7 @@ test.each<[RecoverOptions, string]>([
 
 test('on DC/OS, new machines need the addresses of the lost masters', async () => {
   expect(await problemOf({ gone: ['192.0.2.1'], replace: ['192.0.2.1=192.0.2.4'] }, '1.9.10')).toEqual([
-    'bad-input',
+    'not-ready',
     expect.stringContaining('the address of each lost master'),
   ]);
 });

@@ -16,7 +16,7 @@ import { pause } from '../../remote/pause.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
 import { type HostReach, printed, readHost, runHostScript } from '../host/run-script.js';
 import { loginLibrary, outputLibrary } from '../host/shell-report.js';
-import { failed } from '../../engine/contract/outcome.js';
+import { failed, inTurn } from '../../engine/contract/outcome.js';
 import { rebootLibrary, ownBootId, printedBootId } from './boot-id.js';
 
 const readRecord = shellFile(new URL('./shell/read-record.sh', import.meta.url));
@@ -68,18 +68,11 @@ export async function rebootHost(
   // The host can be shutting down already. A package manager must not start then, so the command runs only once.
   const shutDown = (): Promise<Outcome> =>
     host.shutDown(`${stamp} ${formerBoot}`, isRecorded ? null : whileStopped);
-  const parts = [
+  return inTurn(
     ...(formerBoot === found.boot ? [shutDown] : []),
     () => awaitNewBoot(reach, host.dial, action, formerBoot),
     host.bringUp,
-  ];
-  const evidence: string[] = [];
-  for (const part of parts) {
-    const outcome = await part();
-    evidence.push(...outcome.evidence);
-    if (outcome.kind !== 'done') return { ...outcome, evidence };
-  }
-  return { kind: 'done', evidence };
+  );
 }
 
 /** Requests the reboot if it is still to come, and waits until the host has booted. */

@@ -8,7 +8,7 @@ import { diskOwnerOf } from '../read/disk-site.js';
 import { knownServer } from '../site.js';
 import type { SiteWork, RecoverySite } from './recovery-site.js';
 
-/** Null if the source has its snapshot, or has stopped already and so purges nothing. Read-only. */
+/** Null if the source has its snapshot. Also if it neither serves nor can be read, as a stopped pod: the copy then checks it. Read-only. */
 export async function purgedSource(
   site: RecoverySite,
   { hosts, recovery: { source } }: SiteWork,
@@ -19,11 +19,12 @@ export async function purgedSource(
     { ...hosts, transport: site.transport },
     diskOwnerOf(knownServer(site.cluster, source.host)),
   );
-  if (
-    disk.kind === 'unknown' ||
-    newestFirst(disk.listing.files, 'snapshot').some(({ zxid }) => zxid === BigInt(snapshot))
-  )
-    return null;
+  if (disk.kind === 'unknown') {
+    const { mode } = await site.platform.observeService(source.host, hosts.signal);
+    const reason = `${source.host} serves, but its snapshots can't be listed: ${disk.reason}`;
+    return mode === null ? null : failed(reason, `let commands reach ${source.host}`);
+  }
+  if (newestFirst(disk.listing.files, 'snapshot').some(({ zxid }) => zxid === BigInt(snapshot))) return null;
   return failed(
     `${source.host} no longer has the snapshot ${snapshot}, which that moment needs`,
     'end this recovery with the rollback below, and repeat `succession recover`: another disk can still have it',

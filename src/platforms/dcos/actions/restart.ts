@@ -3,7 +3,7 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { failed } from '../../../engine/contract/outcome.js';
+import { failed, inTurn } from '../../../engine/contract/outcome.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { checksLimitMs } from '../observe/services/checks.js';
 import { checkCommands, readNodeChecks } from '../observe/services/node-checks.js';
@@ -53,18 +53,9 @@ export async function startAndStamp(
   const stamping: HostAction = { address, unitSuffix: 'stamp', script, timeoutMs: activationMs };
   // A rollback does not wait for the checks, because failing checks can be the reason for it.
   const isChecked = change.kind !== 'restore' && context.ignored?.includes('checks') !== true;
-  const parts = [
-    start,
-    ...(isChecked ? [() => awaitChecks(hosts, address, context)] : []),
-    () => runHostAction(hosts.transport, stamping, context),
-  ];
-  const evidence: string[] = [];
-  for (const part of parts) {
-    const outcome = await part();
-    evidence.push(...outcome.evidence);
-    if (outcome.kind !== 'done') return { ...outcome, evidence };
-  }
-  return { kind: 'done', evidence };
+  return inTurn(start, ...(isChecked ? [() => awaitChecks(hosts, address, context)] : []), () =>
+    runHostAction(hosts.transport, stamping, context),
+  );
 }
 
 async function awaitChecks(

@@ -1,6 +1,6 @@
 // A recovery on DC/OS. The masters keep their addresses, so no configuration changes, and no agent needs an update.
 
-import { failed } from '../../../engine/contract/outcome.js';
+import { failed, inTurn } from '../../../engine/contract/outcome.js';
 import type { ActionContext, Outcome, Platform } from '../../../engine/contract/platform.js';
 import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
@@ -82,17 +82,6 @@ export function masterRecoverySite(
     // No master is given up: a new machine takes its address.
     lostAmong: () => Promise.resolve([]),
   };
-}
-
-/** Ends at the first part that is not done. */
-async function inTurn(...parts: readonly (() => Promise<Outcome>)[]): Promise<Outcome> {
-  const evidence: string[] = [];
-  for (const part of parts) {
-    const outcome = await part();
-    evidence.push(...outcome.evidence);
-    if (outcome.kind !== 'done') return { ...outcome, evidence };
-  }
-  return { kind: 'done', evidence };
 }
 
 /** Under the id of an earlier attempt, a host would only repeat its result. */

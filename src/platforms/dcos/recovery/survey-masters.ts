@@ -3,7 +3,7 @@
 import type { Failure } from '../../../engine/contract/failure.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { Platform } from '../../../engine/contract/platform.js';
-import { capital, formatList } from '../../../model/wording.js';
+import { formatList } from '../../../model/wording.js';
 import { findSource } from '../../../servers/recovery/find-source.js';
 import { readHostState } from '../../../servers/recovery/host-state.js';
 import { type ReadingHosts, forgetReadings } from '../../../servers/recovery/read-sources.js';
@@ -27,6 +27,7 @@ import { masterServers, readMasterPlace } from './master-servers.js';
 import { readMesosLogs } from './mesos/read-replicas.js';
 import type { MesosLogFate } from '../../../planner/recovery/mesos-logs.js';
 import { mesosLogTitles } from '../../../planner/recovery/mesos-wording.js';
+import { type Address } from '../../../model/ensemble.js';
 
 /** CockroachDB and etcd have quorums of their own, for which there is no recovery. */
 export function canRecoverMasters(cluster: DcosCluster): boolean {
@@ -48,15 +49,7 @@ export async function surveyMasters(
   const { gone } = request;
   const strays = history.changedHosts.filter((address) => !masters.includes(address));
   if (request.replacements.length > 0 || gone.some((address) => !strays.includes(address)))
-    return {
-      kind: 'bad-input',
-      lines: [
-        'On DC/OS, a recovery keeps the address of each master, so it takes no --gone or --replace for one.',
-        `  ${capital(newMachines)}.`,
-        `  Then type: ${recoverCommandLine({ ...request, gone: [], replacements: [] })}`,
-      ],
-    };
-
+    return { kind: 'refused', failure: otherAddresses(request, masters) };
   forgetReadings();
   const cluster = masterServers(dcos.cluster, request.source);
   const hosts = { ...dcos, cluster };
@@ -97,6 +90,20 @@ export async function surveyMasters(
   if (result.kind !== 'ready') return result;
   const recovery = { ...result.recovery, installs, mesosLogs: mesos.fates };
   return { ...result, recovery, cluster, to: members, observers: { from: [], to: [] } };
+}
+
+function otherAddresses(request: RecoveryRequest, masters: readonly Address[]): Failure {
+  const command = recoverCommandLine({ ...request, gone: [], replacements: [] });
+  return {
+    code: 'host-unknown',
+    responsible: 'operator',
+    message:
+      'on DC/OS, a recovery keeps the address of each master, so it takes no --gone or --replace for one',
+    seen: [`the masters are ${formatList(masters)}`],
+    expected: 'a machine answers at the address of each master',
+    next: [newMachines],
+    commands: [{ command, purpose: 'then recover' }],
+  };
 }
 
 function missingMasters(missing: readonly Pick<HostUnknown, 'address' | 'reason'>[]): Failure {
