@@ -60,6 +60,10 @@ export interface MoveState {
   readonly phase: MovePhase;
 }
 
+export function takesServerDown(kind: StepKind | undefined): boolean {
+  return kind === 'stop' || kind === 'update' || kind === 'restart';
+}
+
 export function leavesServerDown(kind: StepKind): boolean {
   return kind === 'stop' || kind === 'fence' || kind === 'move';
 }

@@ -65,6 +65,10 @@ function play(wait: GateWait, moments: readonly Moment[]): string {
 const fine = {};
 const busy = { zk2: { outstanding: 101 } };
 const [copies, copied] = [{ seed: 'copies' }, { seed: 'has the data' }] as const;
+const mismatches = (digestMismatches: number) => ({ zk2: { digestMismatches, zxid: '0x300000001' } });
+const constantAtSix = new Map([
+  ['zk2', { count: 6, zxid: 0n, rises: 2, growths: 0, verdict: 'agrees' } as const],
+]);
 const times = (count: number, moment: Moment) => Array.from({ length: count }, () => moment);
 
 test.each<[string, GateWait, readonly Moment[], string]>([
@@ -99,6 +103,19 @@ test.each<[string, GateWait, readonly Moment[], string]>([
     { holdMs: 2000, owedEpoch: 2 },
     [copies, copies, copied, copied, copied],
     'wait wait wait wait test-writes',
+  ],
+  ['old mismatches are watched', { holdMs: 0 }, [mismatches(6)], 'wait'],
+  [
+    'but only by one gate',
+    { holdMs: 0, digests: constantAtSix },
+    [6, 6].map(mismatches),
+    'test-writes passed',
+  ],
+  [
+    'unless they rise',
+    { holdMs: 0, digests: constantAtSix },
+    [6, 7, 8, 9].map(mismatches),
+    'test-writes wait wait diverged',
   ],
   ['an election waits for few requests', { holdMs: 0, elects: true }, [busy, fine], 'wait test-writes'],
   ['but only for one hold', { holdMs: 0, elects: true }, times(4, busy), 'wait wait wait test-writes'],

@@ -54,6 +54,8 @@ export type GateResult =
       readonly askedAtMs: number;
       readonly expectation: Expectation;
       readonly longestBreakMs: number;
+      /** See {@link GateWait.digests}. */
+      readonly digests?: DigestTracks;
     }
   | {
       readonly kind: 'failed';
@@ -85,14 +87,18 @@ export interface GateWait {
   /** The write probe has not started yet. The gate still writes through each member before it passes. */
   readonly isBeforeProbe?: boolean;
   /**
-   * The epoch in which the previous stage ended without its hold, so that this stage could start its seeds at
-   * once. This gate makes up for that hold. The hold only tests the voters, so in this epoch it already
-   * counts while new members start and copy the data.
+   * The epoch in which this stage has started its new members without a hold before. This gate makes up for that
+   * hold. The hold only tests the voters, so in this epoch it already counts while new members start and copy the data.
    *
    * Example: the hold is 6 s, and the new member zk5 copies for 10 s. If the voters were stable meanwhile,
    * the gate passes after 10 s instead of 16 s.
    */
   readonly owedEpoch?: number | null;
+  /**
+   * The counts of wrong digests that an earlier gate has seen stay constant. Such a count stands for 0: if the data begin
+   * to differ, it rises with the writes of this gate.
+   */
+  readonly digests?: DigestTracks;
   /**
    * Whether the next step causes an election. The gate then also waits for a moment with few requests in
    * flight, but for at most `settings.holdMs`.
@@ -238,10 +244,10 @@ export interface GateState {
 }
 
 /** The state before the first sample. */
-export function beginGate(startedAt: number, { hasPassed }: GateWait): GateState {
+export function beginGate(startedAt: number, { hasPassed, digests = new Map() }: GateWait): GateState {
   return {
     watch: beginWatch(startedAt, hasPassed),
-    digests: new Map(),
+    digests,
     copies: new Map(),
     movedAt: startedAt,
     writesTestedFor: null,
@@ -382,7 +388,7 @@ function decideGate(
     }
     case 'held':
       return state.writesTestedFor === state.watch.passingSince
-        ? { kind: 'end', result: passedAt(sample, verdict) }
+        ? { kind: 'end', result: passedAt(sample, verdict, state.digests) }
         : { kind: 'test-writes' };
     case 'alarm': {
       const { condition, forMs } = verdict;
@@ -406,13 +412,15 @@ function decideGate(
 function passedAt(
   { askedAtMs, services, leader, expectation }: GateSample,
   { heldMs, longestBreakMs }: WatchVerdict & { readonly kind: 'held' },
+  tracks: DigestTracks,
 ): GateResult {
+  const digests = new Map([...tracks].filter(([, { verdict }]) => verdict === 'agrees'));
   const evidence = {
     leader: leader?.address ?? null,
     epoch: commonEpoch(expectation.serving, services),
     servers: serverReports(services),
   };
-  return { kind: 'passed', askedAtMs, heldMs, evidence, services, expectation, longestBreakMs };
+  return { kind: 'passed', askedAtMs, heldMs, evidence, services, expectation, longestBreakMs, digests };
 }
 
 function failedAt(

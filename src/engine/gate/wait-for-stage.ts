@@ -3,7 +3,7 @@
 import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, idOf, quorumOf } from '../../model/ensemble.js';
 import { acceptsConnections } from '../../model/member-condition.js';
-import { isSeeded, seedOf } from '../../model/stage.js';
+import { isSeeded, seedOf, takesServerDown } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
 import { predict } from '../../planner/predict/predict.js';
 import { changesList } from '../../planner/predict/reconfigure.js';
@@ -45,7 +45,7 @@ export function holdBefore(
   if (predict(stageState).serving.length === 0) return couldElect(stageState) ? settings.downMs : 0;
   if (next === undefined) return settings.holdMs;
   const isByRestart = !isReconfigureState(stageState);
-  const needsHold = isByRestart ? ['stop', 'update', 'restart'].includes(next.kind) : changesList(next.kind);
+  const needsHold = isByRestart ? takesServerDown(next.kind) : changesList(next.kind);
   return needsHold ? settings.holdMs : 0;
 }
 

@@ -5,6 +5,7 @@
 
 import type { StepAction } from '../journal/events.js';
 import type { Address } from '../../model/ensemble.js';
+import type { DigestTrack } from '../observe/digest-tracks.js';
 
 export interface Memory {
   /** The steps that should come next. If the proof finds another order, the run journals that. */
@@ -14,8 +15,10 @@ export interface Memory {
    * changes the epoch, later gates need not wait that long again.
    */
   stableEpoch: number | null;
-  /** The last epoch in which a stage has ended without that wait, and left it to the next stage (`overlap.ts`). */
+  /** The last epoch in which a new member has started without that wait, which then runs while it copies (`overlap.ts`). */
   owedEpoch: number | null;
+  /** The constant counts of wrong digests at the last gate, without the host of the step after it. */
+  digests: Map<Address, DigestTrack>;
   /** When this process began its last step, by `elapsedMs`. */
   stepBegunMs: number | null;
   /** The unread members for which the next step waits, and since when by `elapsedMs`. */
@@ -35,6 +38,7 @@ export function emptyMemory(): Memory {
     expectedSteps: 'as planned',
     stableEpoch: null,
     owedEpoch: null,
+    digests: new Map(),
     stepBegunMs: null,
     unread: null,
     provedFaults: null,

@@ -108,7 +108,7 @@ export async function observeAndProve(run: Run, loop: StageLoop): Promise<Round>
   const failure = wrongVersion(run.log.state(), stage, stageState, gate.services);
   if (failure !== null) return { kind: 'unsafe', failure };
   if (stableForMs > 0) memory.stableEpoch = gate.evidence.epoch;
-  if (isDeferred) memory.owedEpoch = gate.evidence.epoch;
+  memory.digests = new Map(gate.digests);
   if (isCopyOutdated(stageState, gate.evidence.leader)) return { kind: 'copy-outdated' };
   if (hasIdleMemberJoined(run, stageState, gate)) return { kind: 'down-member-changed' };
 
@@ -157,6 +157,7 @@ function waitAtGate(
     holdMs: stableForMs,
     heldEpoch: endsRun ? null : memory.stableEpoch,
     owedEpoch: memory.owedEpoch,
+    digests: memory.digests,
     elects: (next?.elections ?? 0) > 0,
     endsStage: next === undefined,
     stuckMs: stuckLimitMs(run, stage, memory),

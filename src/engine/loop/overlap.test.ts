@@ -238,3 +238,38 @@ test('the first hold of a restart runs beside the backup, and is complete before
   expect(stepMs - startMs).toBeGreaterThanOrEqual(holdMs);
   expect(stepMs - taskMs).toBeLessThan(holdMs);
 });
+
+test.each([
+  ['runs while the new member copies', false],
+  ['begins again if a voter is away during the copy', true],
+])('the first hold of a replacement %s', async (_, isAway) => {
+  const trial = await twoStages();
+  trial.runTasks = {
+    ...noTasks,
+    beforeRun: () => [task('backup', async () => ({ kind: 'done', evidence: [] }))],
+  };
+  const { servers, trouble } = trial.cluster;
+  const copyEndMs = () => (timesOf(trial, 'step-intent', 'seed')[0] ?? Infinity) + 1.5 * holdMs;
+  trouble.service = (seen) => {
+    const leftMs = copyEndMs() - servers.now;
+    const isSilent = seen.mode === 'observer' || (isAway && seen.address === host(2) && leftMs < 1000);
+    return leftMs > 0 && isSilent ? { ...seen, mode: null } : seen;
+  };
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  const waitedMs = (timesOf(trial, 'step-intent', 'stop')[0] ?? 0) - copyEndMs();
+  expect(Math.floor(waitedMs / holdMs)).toBe(isAway ? 1 : 0);
+});
+
+test('no time before the end of the action that starts a seed counts for the hold', async () => {
+  const trial = await twoStages();
+  trial.runTasks = {
+    ...noTasks,
+    beforeRun: () => [task('backup', async () => ({ kind: 'done', evidence: [] }))],
+  };
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  const [[seededMs = 0], [stopMs = 0]] = [
+    timesOf(trial, 'step-acted'),
+    timesOf(trial, 'step-intent', 'stop'),
+  ];
+  expect(stopMs - seededMs).toBeGreaterThanOrEqual(holdMs);
+});

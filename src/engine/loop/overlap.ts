@@ -4,14 +4,16 @@
 // can't disturb the voters runs during that wait, which saves about one such wait in each stage:
 //
 // - `beginsWithCopy`: the next stage starts its seed at once, and the wait after this stage runs while the seed copies.
+// - `onlyStartsCopy`: the first wait of a run does that too.
 // - `holdDuringFirstTasks`: the first gate of a run waits during the checks and the backup.
 // - `prepareDuringFirstGate`: the first gate of a process waits while the tasks before the stage prepare files.
 // - `checkDuringLastGate`: the checks after a stage begin while its last gate waits.
 //
-// In each case the wait is still complete before the next voter stops.
+// In each case the wait is still complete before the next voter stops. One gate watches all of it: between two gates, a
+// follower could restart unseen.
 
 import { idOf } from '../../model/ensemble.js';
-import type { Stage } from '../../planner/plan.js';
+import type { Stage, Step } from '../../planner/plan.js';
 import { observerChangeOf } from '../../planner/work/stage-work.js';
 import { type Limit, withLimit } from '../../time/limit.js';
 import type { Task, TaskReading } from '../contract/task.js';
@@ -22,6 +24,7 @@ import { observeStage } from '../observe/observe-stage.js';
 import type { Run } from '../run/run.js';
 import { type TasksEnd, contextOf } from '../tasks/run-tasks.js';
 import type { Memory } from './memory.js';
+import { takesServerDown } from '../../model/stage.js';
 
 /**
  * Whether the first thing that a stage does is to start a new member without a vote. That needs no stable ensemble. It is
@@ -29,9 +32,17 @@ import type { Memory } from './memory.js';
  */
 export function beginsWithCopy(stage: Stage | undefined): boolean {
   const first = stage?.steps[0];
-  if (stage === undefined || first === undefined || observerChangeOf(stage) !== null) return false;
-  // A seed beside a present member does not count: a rollback of the previous stage could not remove it.
-  return ['seed', 'join'].includes(first.kind) && idOf(stage.from, first.host) === undefined;
+  return (
+    stage !== undefined &&
+    first !== undefined &&
+    observerChangeOf(stage) === null &&
+    onlyStartsCopy(stage, first)
+  );
+}
+
+/** A seed beside a present member does not count: it can disturb that member, and a rollback of the previous stage could not remove it. */
+export function onlyStartsCopy(stage: Stage, { kind, host }: Pick<Step, 'kind' | 'host'>): boolean {
+  return ['seed', 'join'].includes(kind) && idOf(stage.from, host) === undefined;
 }
 
 /** The tasks before a stage. */
@@ -78,7 +89,7 @@ export function holdDuringFirstTasks(
 ): Promise<TasksEnd> {
   const state = run.log.state();
   const [stage] = state.plan.stages;
-  const stopsAtOnce = ['stop', 'update', 'restart'].includes(stage?.steps[0]?.kind ?? '');
+  const stopsAtOnce = takesServerDown(stage?.steps[0]?.kind);
   if (stage === undefined || run.runTasks === undefined || !stopsAtOnce || state.approvalScope !== null)
     return runTasks();
   if (run.runTasks.beforeRun().length === 0 || run.runTasks.beforeStage(stage).length > 0) return runTasks();

@@ -17,6 +17,7 @@ import { idleSteps, observeAndProve, type ProvedRound, type StageLoop } from './
 import { restartStuckLeader } from './stuck-leader.js';
 import { takeStep } from './take-step.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
+import { onlyStartsCopy } from './overlap.js';
 
 const goOn: WaitEnd = { kind: 'continue' };
 const fencePollMs = 3000;
@@ -95,6 +96,8 @@ async function takeNextStep(
   memory.unread = null;
   memory.stepBegunMs = run.elapsedMs();
   for (const address of servingOf(round.gate.services)) memory.served.add(address);
+  if (onlyStartsCopy(stage, step)) memory.owedEpoch = round.gate.evidence.epoch;
+  memory.digests.delete(step.host);
   const result = await takeStep(run, { stage, memory }, step, round);
   if (result.kind === 'failed') return stopped(result.failure);
   const state = run.log.state();

@@ -29,6 +29,7 @@ import { isDefect, type MemberFinding } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
 import type { UsedHost } from '../contract/used-host.js';
 import { unreadForPlan, type Reliance } from './evidence.js';
+import { takesServerDown } from '../../model/stage.js';
 
 /** The stages that are still to run, and the members before the first of them. */
 type RemainingPlan = Pick<PlannedSteps, 'from' | 'gone' | 'halfDone' | 'observers' | 'stages'>;
@@ -222,9 +223,7 @@ function neededUntil({ id, host }: Step, fault: HostProblem): HostProblem {
 /** Those of `hosts` that the plan stops before it takes any other step. */
 function stoppedFirst(stages: readonly Stage[], hosts: readonly Address[]): readonly Address[] {
   const steps = stages[0]?.steps ?? [];
-  const other = steps.findIndex(
-    ({ host, kind }) => !hosts.includes(host) || !['stop', 'update', 'restart'].includes(kind),
-  );
+  const other = steps.findIndex(({ host, kind }) => !hosts.includes(host) || !takesServerDown(kind));
   return steps.slice(0, other === -1 ? undefined : other).map(({ host }) => host);
 }
 

@@ -23,6 +23,7 @@ import { assumedLeaderSentences } from './assumed-leader.js';
 import { stageTable } from './stage-table.js';
 import { gapTime } from './time-wording.js';
 import { planTitle, proofWords, wipeSentences } from './wording.js';
+import { takesServerDown } from '../../model/stage.js';
 
 export function checklistDocument(plan: Plan, { assumptions, items }: Checklist): Document {
   // The handover to the new members is an item of the checklist.
@@ -83,7 +84,7 @@ function timeSentence(plan: Plan): string {
     'refused',
   )) {
     withoutWrites += withoutWritesMs;
-    withoutMesos += dependent?.ms ?? (['stop', 'update', 'restart'].includes(step.kind) ? failoverMs : 0);
+    withoutMesos += dependent?.ms ?? (takesServerDown(step.kind) ? failoverMs : 0);
   }
   return `If you type without delay, expect about ${gapTime(withoutWrites)} without writes, and ${gapTime(withoutMesos)} without a leading Mesos master.`;
 }

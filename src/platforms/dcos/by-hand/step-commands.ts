@@ -7,6 +7,7 @@ import type { Stage } from '../../../planner/plan.js';
 import type { ChecklistItem, HandCheck, Typed } from '../../contract/checklist.js';
 import { dcosTraits } from '../traits.js';
 import { type HandStep, type HostWord, isServing, stageHosts, withoutMesos } from './hand-steps.js';
+import { takesServerDown } from '../../../model/stage.js';
 
 /** A check by functions of the checklist. */
 export function okCheck(on: string, ...calls: readonly string[]): HandCheck {
@@ -74,8 +75,7 @@ function gateCall({ from, ensemble, fullStop }: Stage, { kind, before }: HandSte
   const timing = dcosTraits.supervised;
   invariant(timing !== null, 'Exhibitor supervises ZooKeeper');
   const steady = (ms: number): string => ['steady', ms / 1000, ...before].join(' ');
-  if (before.some(isServing))
-    return ['stop', 'update', 'restart'].includes(kind) ? steady(timing.holdMs) : checkCall(before);
+  if (before.some(isServing)) return takesServerDown(kind) ? steady(timing.holdMs) : checkCall(before);
   const couldElect =
     !fullStop && before.filter(isRunning).length >= quorumOf(Math.min(from.length, ensemble.length));
   return couldElect ? steady(timing.leaderlessHoldMs) : checkCall(before);
