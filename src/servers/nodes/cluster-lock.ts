@@ -151,7 +151,9 @@ function tryAll<T>(
   return withLimit(
     { limitMs: () => commandLimitMs(limitMs), stop },
     async ({ signal: limit }): Promise<T | Unanswered> => {
-      let reason = 'there is no member to connect to';
+      let reason = stop.aborted
+        ? 'the command was stopped before it could ask a member'
+        : 'there is no member to connect to';
       while (!limit.aborted && members.length > 0) {
         for (const address of members) {
           if (limit.aborted) break;
