@@ -25,6 +25,7 @@ import {
 import type { DiskUnknown } from './read-disk.js';
 import { backupsLibrary } from './backups.js';
 import { runNameSchema } from '../../planner/recovery/recovery.js';
+import { givingWay } from '../host/give-way.js';
 
 const usedBytesFile = shellFile(new URL('./shell/used-bytes.sh', import.meta.url));
 const listDiskFile = shellFile(new URL('./shell/list-disk.sh', import.meta.url), [
@@ -131,10 +132,10 @@ export async function hostDisk(
   const pathOf = pathIn(places);
   // The account of a server can't read its backups.
   const asServer = isOwn && answer.isRunning;
-  const shell = {
+  const shellFor = (files: readonly DiskFile[]): DiskOwner => ({
     ...owner,
-    script: (...parts: readonly ShellPart[]) => owner.script(asServer ? [] : 'pid=', parts),
-  };
+    script: (...parts) => owner.script(givingWay(sizeOf(files)), asServer ? [] : 'pid=', parts),
+  });
   const pathForJava = asServer ? pathIn(owner.paths) : pathOf;
   return {
     kind: 'listed',
@@ -161,11 +162,11 @@ export async function hostDisk(
       acceptedEpoch: epochIn(answer.acceptedEpoch),
       listedAt: answer.now * 1000,
     },
-    open: (file, range) => bytesFrom(hosts, owner, pathOf(file), range, readingLimitMs(file.size)),
+    open: (file, range) => bytesFrom(hosts, shellFor([file]), pathOf(file), range, readingLimitMs(file.size)),
     scanInPlace: (files, onBytes) =>
       scanWithJava(
         hosts,
-        shell,
+        shellFor(files),
         files.map((file) => ({ kind: file.kind, path: pathForJava(file) })),
         { onBytes, timeoutMs: readingLimitMs(sizeOf(files)) },
       ),

@@ -36,6 +36,10 @@ cd "$folder" || cd /
   while [ "$seconds" -lt "$lifetime_seconds" ] && [ -e "$home/supervisor.$$" ]; do
     sleep 1
     seconds=$((seconds + 1))
+    # The server would flush its whole snapshot at once, and the member's `fsync` of its log would wait for that.
+    for file in "$home/version-2"/snapshot.*; do
+      dd if=/dev/null of="$file" conv=nocreat,notrunc,fdatasync 2>/dev/null
+    done
     # When the server has ended, another process can get its id.
     kill -0 "$server" 2>/dev/null || server=
   done
@@ -43,5 +47,5 @@ cd "$folder" || cd /
   # The stamp goes first, so that no script trusts half of the copy.
   [ "$seconds" -lt "$lifetime_seconds" ] || rm -rf "$home/succession.stamp" "$home" "$logs"
 ) &
-exec "$java" "-Dlog4j.configuration=file:$home/log4j.properties" "-Dlogback.configurationFile=$home/logback.xml" \
+exec nice "$java" "-Dlog4j.configuration=file:$home/log4j.properties" "-Dlogback.configurationFile=$home/logback.xml" \
   "$@" "$home/zoo.cfg"

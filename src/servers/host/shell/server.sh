@@ -50,7 +50,8 @@ account_of() { stat -c '%U %u' "$1" 2>/dev/null | { read -r name number; [ "$nam
 # be read, the script fails.
 show() {
   [ -e "$2" ] || { say "$1" ''; return; }
-  text=$(cat "$2" 2>&1) || fail "$1" "$text"
+  # Only `cat` can tell a last line without its end from an error.
+  IFS= read -r text 2>/dev/null <"$2" || text=$(cat "$2" 2>&1) || fail "$1" "$text"
   say "$1" "${text%%'
 '*}"
 }

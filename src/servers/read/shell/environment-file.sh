@@ -4,6 +4,7 @@
 
 # environment_files [no]: prints their paths. With `no`, only those without which systemd does not start the unit.
 environment_files() {
+  case $unit_facts in *EnvironmentFile*) ;; *) return 0 ;; esac
   printf '%s\n' "$unit_facts" | sed -n "s/^EnvironmentFiles*=\\(\\/.*\\) (ignore_errors=${1:-.*})\$/\\1/p"
 }
 

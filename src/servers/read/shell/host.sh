@@ -137,7 +137,7 @@ fi
 read_id() {
   id=
   [ ! -e "$data/myid" ] || read -r id <"$data/myid"
-  id=${id%"$(printf '\r')"}
+  case $id in *[!0-9]) id=${id%"$(printf '\r')"} ;; esac
 }
 
 # Whether the process `pid` was started after myid got the mark. A supervisor can start a removed server

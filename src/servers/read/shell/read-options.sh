@@ -103,6 +103,7 @@ say_option_files() {
     [ "$(stat -L -c %Z "$file")" -lt "$start_seconds" ] || printf '%s\n' "$file"
   done)
   changed_text=$([ -z "$changed" ] || printf '%s\n' "$changed" | lines_of_files)
+  [ -n "$changed" ] || grep -qaF -e -javaagent: "/proc/$pid/cmdline" || return 0
   missing=$({ tr '\0' '\n' <"/proc/$pid/cmdline"; printf '%s\n' "$changed_text"; } | missing_agent_files)
   [ -n "$changed$missing" ] || return 0
   printf '%s\n' "$changed" | sed '/./!d; s/^/changedFile=/'

@@ -24,6 +24,8 @@ import { judgeEarlierBackups } from './earlier-backups.js';
 import { movesIn } from '../../../../planner/work/stage-work.js';
 import type { Move } from '../../../../planner/work/move.js';
 import { carryBackup } from './carry-backup.js';
+import { givingWay } from '../../../../servers/host/give-way.js';
+import { sizeOf } from '../../../../servers/disk/disk-files.js';
 
 const listDataFiles = shellFile(new URL('./shell/list-data-files.sh', import.meta.url));
 const copyDataFiles = shellFile(new URL('./shell/copy-data-files.sh', import.meta.url), [
@@ -209,7 +211,8 @@ async function keepFiles(
   const damaged =
     damage?.kind === 'gap' || damage?.kind === 'unreadable' ? `; it is not whole: ${damage.reason}` : '';
   const stdin = files.map(({ name }) => `${name}\n`).join('');
-  const script = hostScript(host, backupsLibrary, copyDataFiles({ obsolete, outdated, run }));
+  const priority = givingWay(sizeOf(needed.map(({ file }) => file)));
+  const script = hostScript(host, backupsLibrary, priority, copyDataFiles({ obsolete, outdated, run }));
   const kept = await readHost(hosts, dial, script, keptSchema, {
     timeoutMs: timeoutMs + bytes * copyMsPerByte,
     stdin,

@@ -46,7 +46,7 @@ while read -r name; do
       # The server writes to its newest log meanwhile. A copy can have later bytes without earlier ones, and
       # ZooKeeper does not start on such a log. `cmp` finds the first missing byte, and the copy ends there.
       # ZooKeeper accepts a log that ends at any byte.
-      missing=$(cmp -l "$saved" "$file" 2>/dev/null | awk '{ print $1; exit }')
+      missing=$(nice cmp -l "$saved" "$file" 2>/dev/null | awk '{ print $1; exit }')
       [ -z "$missing" ] || text=$(truncate -s "$((missing - 1))" "$saved" 2>&1) ||
         { discard; fail copy "$text"; }
       ;;
