@@ -34,9 +34,9 @@ const measuredMs = {
   /** A new member receives a snapshot from the leader, and writes it to its disk. */
   transfer: 20_000,
   /** One member copies its snapshots and logs. */
-  backup: 3000,
+  backup: 2000,
   /** The members read their snapshots and logs before a run. */
-  check: 6000,
+  check: 3000,
 };
 
 /** What all sessions of {@link measuredSize} add to an election, because they connect again at once. */

@@ -67,3 +67,14 @@ test('a measured time replaces the estimate of a task, but not the chosen length
   expect(taskTime({ kind: 'backup', sentence: '', ms: 3000 }, measured).ms).toBe(70);
   expect(taskTime({ kind: 'soak', sentence: '', ms: 3000 }, measured).ms).toBe(3000);
 });
+
+test.each([
+  ['the restart of all members', { kind: 'restart', members: [], work: {} }],
+  ['the restart of a follower', { kind: 'restart', members: ['10.0.0.1'], work: {} }],
+  ['a rebuild', edits({ rebuild: ['10.0.0.1'] })],
+] as const)('%s takes at least two holds, however quick earlier steps were', (_, change) => {
+  const plan = planFrom({ ...plain, leader: '10.0.0.3', change });
+  const kinds = plan.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind));
+  const steps = Object.fromEntries(kinds.map((kind) => [kind, { ms: 1500, count: 1 }]));
+  expect(timetable(plan, { source: 'applied', steps, tasks: {} }).totalMs).toBeGreaterThan(2 * 6000);
+});

@@ -7,7 +7,7 @@ import { type Interval, planTimeline } from '../../planner/timeline/timeline.js'
 import { traitsOf } from '../../planner/platform-traits.js';
 import { type TaskKind, taskTraits } from '../../engine/contract/task-kinds.js';
 import { withSoakTask } from '../../engine/journal/soak-state.js';
-import type { StepKind } from '../../model/stage.js';
+import { type StepKind, takesServerDown } from '../../model/stage.js';
 import type { PlannedTasks, PlannedTask } from '../../planner/planned-tasks.js';
 
 /** The median of earlier durations. */
@@ -112,15 +112,24 @@ function hasOtherList({ from, ensemble }: Stage): boolean {
   return !sameEnsemble(from, ensemble);
 }
 
-/** The duration of a step with its gate. A measured time counts unless the plan expects a longer gap in this step. */
+/** The duration of a step with its gate. A measured time counts unless the plan expects a longer gap or hold in this step. */
 export function stepTime(
-  { step, ms, withoutWritesMs }: Interval,
+  { step, ms, withoutWritesMs, holdMs }: Interval,
   measured: Pick<MeasuredTimes, 'steps'> | null,
 ): TimedPart {
   const known = measured?.steps[step.kind];
-  return known === undefined || known.ms < withoutWritesMs
+  return known === undefined || known.ms < Math.max(withoutWritesMs, holdMs)
     ? { what: step.kind, ms, measured: 0 }
     : { what: step.kind, ms: known.ms, measured: known.count };
+}
+
+/** The holds at the start and at the end of a run, as far as they belong to this stage and to none of its steps. */
+function outerHoldsMs({ platform }: Plan, stage: Stage, timeline: readonly Interval[]): number {
+  const { holdMs = 0 } = traitsOf(platform);
+  const [first, last] = [timeline[0], timeline.at(-1)];
+  const holdsFirst = first?.stage === stage && takesServerDown(first.step.kind);
+  const holdsLast = last?.stage === stage && last.holdMs === 0;
+  return (holdsFirst ? holdMs : 0) + (holdsLast ? holdMs : 0);
 }
 
 /** The steps of each stage. A row counts as measured when all of its steps do. */
@@ -132,7 +141,7 @@ function stageRows(plan: Plan, measured: MeasuredTimes | null): Timetable['rows'
       when: `stage ${stage.number}`,
       what:
         stage.steps.length === 1 ? '1 step with its gate' : `${stage.steps.length} steps with their gates`,
-      ms: times.reduce((sum, time) => sum + time.ms, 0),
+      ms: times.reduce((sum, time) => sum + time.ms, outerHoldsMs(plan, stage, timeline)),
       measured: times.length === 0 ? 0 : Math.min(...times.map((time) => time.measured)),
     };
   });

@@ -15,11 +15,14 @@ import { plainGaps } from './plain-gaps.js';
 import type { StepGaps } from './step-gaps.js';
 import { supervisedGaps } from './supervised-gaps.js';
 import { stagesOfChange } from '../work/added-restarts.js';
+import { idOf } from '../../model/ensemble.js';
 
 /** One step of a plan. */
 export interface Interval extends StepGaps {
   /** The step with its gate. It is never shorter than its time without writes. */
   readonly ms: number;
+  /** The part of `ms` in which its gate only watches a stable ensemble. */
+  readonly holdMs: number;
 }
 
 /** `start`: whether a supervisor starts ZooKeeper when the run asks for that. */
@@ -37,6 +40,7 @@ export function timelineOf(
     return {
       ...gap,
       withoutWritesMs,
+      holdMs: holdAfterMs(basis, gap.stage, gap.step),
       ms: Math.max(usualStepMs(basis, gap.stage, gap.step), withoutWritesMs),
     };
   });
@@ -64,20 +68,33 @@ function gapsUnder(
   return supervisedGaps(stages, { ...basis, timing, start, electionMs: oneElectionMs(basis) });
 }
 
+type TimedStep = Pick<Step, 'kind' | 'host'> & Partial<Pick<Step, 'elections' | 'leader'>>;
+
+function holdAfterMs(
+  { platform }: Pick<Plan, 'platform'>,
+  stage: Stage,
+  { kind, host, elections = 0, leader }: TimedStep,
+): number {
+  const isSeedOfMember = kind === 'seed' && idOf(stage.from, host) !== undefined;
+  // A gate also waits where a server has started and no leader is expected.
+  const isHeld = elections > 0 || isSeedOfMember || (leader === null && !leavesServerDown(kind));
+  return isHeld ? (traitsOf(platform).holdMs ?? 0) : 0;
+}
+
 /** The duration of a step with its gate, in ms. A run can take steps that its plan does not have. */
 export function usualStepMs(
   basis: Pick<Plan, 'platform' | 'size' | 'zookeeper' | 'serviceGate' | 'shortcuts'>,
   stage: Stage,
-  step: Pick<Step, 'kind' | 'host'> & Partial<Pick<Step, 'elections' | 'leader'>>,
+  step: TimedStep,
 ): number {
-  const { kind, host, elections = 0, leader } = step;
-  const { stepMs, holdMs = 0, supervised } = traitsOf(basis.platform);
-  // A gate also waits where a server has started and no leader is expected.
-  const isHeld = elections > 0 || (leader === null && !leavesServerDown(kind));
+  const { kind, host } = step;
+  const { stepMs, supervised } = traitsOf(basis.platform);
   const isEarly = supervised !== null && kind === 'update' && startsEarly(basis, stage, host);
   const savedMs = isEarly ? savedByEarlyStartMs(supervised) : 0;
-  const waitMs = bootMs(stage, step) + nameWaitMs(stage, step);
-  return stepMs[kind] + addedStepMs(step, basis) + waitMs + (isHeld ? holdMs : 0) - savedMs;
+  const [workMs, namesMs] = [stepMs[kind] + addedStepMs(step, basis), nameWaitMs(stage, step)];
+  // The caches of names expire while a seed copies.
+  const bothMs = kind === 'seed' ? Math.max(workMs, namesMs) : workMs + namesMs;
+  return bothMs + bootMs(stage, step) + holdAfterMs(basis, stage, step) - savedMs;
 }
 
 function savedByEarlyStartMs({ asked, dependent }: SupervisedTiming): number {
