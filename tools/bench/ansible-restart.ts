@@ -23,7 +23,6 @@ import {
   gapsIn,
   ledgerIn,
   measure,
-  median,
   bySuccession,
   type Scenario,
   signal,
@@ -31,6 +30,7 @@ import {
   type Work,
 } from './measure.js';
 import { planFor } from './plan-for.js';
+import { median } from './rounds.js';
 
 /** Both tools restart this follower first. */
 const victim = 'zk1';

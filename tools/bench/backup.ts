@@ -16,8 +16,9 @@ import { quote } from '../../src/remote/quote.js';
 import { sizeOf } from '../../src/servers/disk/disk-files.js';
 import { type TestLab, testLab } from '../../test/support/zookeeper/lab.js';
 import { testSshd } from '../../test/support/zookeeper/ssh-server.js';
-import { median, sleep } from './measure.js';
-import { expectStatus, type Table, timed } from './scale/timed.js';
+import { sleep } from './measure.js';
+import { expectStatus, type Table, timed } from './timed.js';
+import { median } from './rounds.js';
 
 const members = ['zk1', 'zk2', 'zk3'];
 const valueBytes = 100_000;

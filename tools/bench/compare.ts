@@ -1,10 +1,7 @@
 // Compares `succession` with the manual procedure: the same changes, on new labs of the same ZooKeeper, with the same
 // load.
 //
-// npm run bench [-- --zookeeper 3.4.8] [-- --tick 2000] [-- --only masters]
-//
-// The first table has medians of `--rounds` runs. `--keep FILE` saves each run, and a later call makes only the missing ones.
-// `--by runbook,seeds` makes only the runs of these columns.
+// npm run bench [-- --zookeeper 3.4.8] [--tick 2000] [--only masters] [--rounds 5]
 //
 // As root: the last comparison needs its own network.
 
@@ -15,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { findDistribution } from '../../src/lab/processes/zookeeper-distribution.js';
 import { compareAnsible } from './ansible-restart.js';
 import { compareElections } from './elections.js';
-import { compareReconfiguration } from './reconfiguration.js';
+import { countIn } from './rounds.js';
 import { compareWorkedExample } from './worked-example.js';
 
 const { values } = parseArgs({
@@ -23,12 +20,10 @@ const { values } = parseArgs({
     zookeeper: { type: 'string' },
     tick: { type: 'string', default: '1000' },
     rounds: { type: 'string', default: '5' },
-    by: { type: 'string', default: 'runbook,succession,seeds' },
-    keep: { type: 'string' },
     only: { type: 'string' },
   },
 });
-const tickMs = Number(values.tick);
+const tickMs = countIn('--tick', values.tick);
 const found = await findDistribution(values.zookeeper ?? null);
 if (found.kind === 'missing') throw new Error(`${found.what}: ${found.remedy}`);
 const { version } = found.distribution;
@@ -37,12 +32,11 @@ const options = {
   version,
   tickMs,
   only: values.only ?? '',
-  rounds: Number(values.rounds),
+  rounds: countIn('--rounds', values.rounds),
 };
-await compareWorkedExample({ ...options, by: values.by.split(','), keepFile: values.keep ?? null });
+await compareWorkedExample(options);
 await compareElections(options);
 await compareAnsible(options);
-await compareReconfiguration(values.zookeeper ?? null, version, tickMs, values.only ?? '');
 // In their own network, whose speed they limit.
 const seeds = [
   fileURLToPath(new URL('seeds.ts', import.meta.url)),
@@ -55,4 +49,4 @@ const { status } = spawnSync('unshare', ['--net', '--', process.execPath, ...pro
   env: { ...process.env, _JAVA_OPTIONS: '-Xmx3g' },
   stdio: 'inherit',
 });
-process.exitCode = status ?? 1;
+if (status !== 0) process.exitCode = 1;

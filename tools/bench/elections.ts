@@ -17,13 +17,13 @@ import {
   gapsIn,
   ledgerIn,
   measure,
-  median,
   type Scenario,
   signal,
   sleep,
   type Work,
 } from './measure.js';
 import { planFor } from './plan-for.js';
+import { median } from './rounds.js';
 
 const members = (...ids: readonly number[]): Ensemble =>
   ensembleOf(ids.map((id) => ({ id, address: `zk${id}` })));

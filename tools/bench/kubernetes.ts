@@ -9,7 +9,8 @@ import process from 'node:process';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import { type KazooVerdict, KubernetesLab, onChartRequests } from '../kubernetes-lab/lab.js';
-import { median, sleep } from './measure.js';
+import { sleep } from './measure.js';
+import { median } from './rounds.js';
 
 const { values } = parseArgs({
   options: {

@@ -2,7 +2,7 @@
 // time with the leader last, and wait after each until it serves and the zxids are close. On DC/OS hosts: dcos/by-runbook.ts.
 
 import { waitServing } from '../../src/lab/processes/lab.js';
-import { type Address, addressesIn } from '../../src/model/ensemble.js';
+import type { Address } from '../../src/model/ensemble.js';
 import type { Plan, Stage } from '../../src/planner/plan.js';
 import type { Action } from '../../src/engine/contract/action.js';
 import type { Platform } from '../../src/engine/contract/platform.js';
@@ -18,10 +18,7 @@ const pollMs = 1000;
 
 /** The change as an operator makes it with the runbook. The plan gives only the order of the replacements: all ids must stay. */
 export function byRunbook(plan: Plan, scenario: Scenario): Work {
-  return async (lab, writeProbe) => {
-    await writeProbe.start(scenario.from.map((member) => member.address));
-    writeProbe.moveTo(addressesIn(scenario.from, scenario.to));
-    await sleep(1000);
+  return async (lab) => {
     const platform = zookeeperPlatform(lab.cluster, localTransport());
     let timeouts = 0;
     for (const stage of plan.stages) timeouts += await followStage(platform, stage);
@@ -30,8 +27,6 @@ export function byRunbook(plan: Plan, scenario: Scenario): Work {
       scenario.to.map((member) => member.address),
       120_000,
     );
-    await sleep(1000);
-    await writeProbe.stop();
     return timeouts === 0 ? '' : `${timeouts} waits timed out`;
   };
 }

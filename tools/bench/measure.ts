@@ -17,12 +17,10 @@ import { readLedger } from '../../src/clients/write-probe/ledger.js';
 import { localTransport } from '../../src/remote/local.js';
 import type { WriteProbe } from '../../src/engine/contract/write-probe.js';
 import type { ClusterLock, LockHolder } from '../../src/engine/contract/cluster-lock.js';
-import { readJournal } from '../../src/engine/journal/read-journal.js';
 import { runFolder } from '../../src/engine/journal/run-folder.js';
 import { startRun } from '../../src/engine/lifecycle/lifecycle.js';
 import { settingsFor, withSyncTime } from '../../src/engine/contract/settings.js';
 import { leadersOf, observeServices } from '../../src/engine/observe/cluster-snapshot.js';
-import { duration } from '../../src/model/duration.js';
 import { withProver } from '../../src/operations/proof/prove-ahead.js';
 import { zookeeperWriteProbe } from '../../src/servers/nodes/probe-nodes.js';
 
@@ -125,12 +123,16 @@ export async function measure(
     );
     if (scenario.leader !== undefined) await letLead(lab, scenario.leader, scenario.from);
     const ledgerFile = ledgerIn(home);
-    const writeProbe = zookeeperWriteProbe(clientReach(lab.cluster), {
-      run: 'bench',
-      ledgerFile,
-      clients: 3,
-      pauseMs: 20,
-    });
+    // A run deletes all writes below its own node.
+    const writeProbe = zookeeperWriteProbe(
+      { ...clientReach(lab.cluster), node: '/bench' },
+      {
+        run: 'bench',
+        ledgerFile,
+        clients: 3,
+        pauseMs: 20,
+      },
+    );
     const allAddresses = addressesIn(scenario.from, scenario.to);
     const before = await epochOf(lab, allAddresses);
     const from = Date.now();
@@ -175,11 +177,6 @@ export async function gapsIn(ledgerFile: string, minMs: number): Promise<readonl
     fromMs = at;
   }
   return gaps;
-}
-
-/** The middle value; of an even number, the higher one. */
-export function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
 }
 
 /** Restarts each other leader until `wanted` is elected. */
@@ -245,45 +242,6 @@ export function bySuccession(plan: Plan, tickMs: number, syncTimeMs: number | nu
       ),
     );
     if (end.kind !== 'finished') throw new Error(JSON.stringify(end), { cause: end });
-    return gateOverhead(folder.journal);
+    return '';
   };
-}
-
-/** The time that the engine adds between a true gate and the next action. */
-async function gateOverhead(journal: string): Promise<string> {
-  const reading = await readJournal(journal);
-  if (reading.kind !== 'read') throw new Error(`${journal}: ${reading.kind}`);
-  const { records } = reading;
-  const [first] = records;
-  const holdMs = first?.kind === 'run-started' ? first.settings.holdMs : 0;
-  // The epoch in which a gate has held. Until the next election, no gate needs to hold.
-  let heldEpoch: number | null = null;
-  const overheads = records.flatMap((record, index) => {
-    const next = records[index + 1];
-    if (record.kind === 'stage-started') heldEpoch = record.epoch;
-    if (record.kind !== 'step-done' || next?.kind !== 'step-intent') return [];
-    const takesDown = next.step.kind === 'stop' || next.step.kind === 'update';
-    const needed = takesDown && record.gate.epoch !== heldEpoch ? holdMs : 0;
-    if (takesDown) heldEpoch = record.gate.epoch;
-    return [record.heldMs - needed + Date.parse(next.at) - Date.parse(record.at)];
-  });
-  return `from a true gate to the next action: median ${median(overheads)} ms, worst ${Math.max(...overheads)} ms, of ${overheads.length}`;
-}
-
-/** One row for each figure, with the ratio of the first to the second. */
-export function comparison(name: string, first: Figures, second: Figures): readonly (readonly string[])[] {
-  const row = (figure: string, one: number, other: number, write: (value: number) => string) => [
-    name,
-    figure,
-    write(one),
-    write(other),
-    other === 0 ? (one === 0 ? '1' : '∞') : (one / other).toFixed(1),
-  ];
-  return [
-    row('acknowledged writes lost', first.lost, second.lost, String),
-    row('unavailable', first.unavailableMs, second.unavailableMs, duration),
-    row('longest write gap', first.longestGapMs, second.longestGapMs, duration),
-    row('elections', first.elections, second.elections, String),
-    row('duration', first.tookMs, second.tookMs, duration),
-  ];
 }

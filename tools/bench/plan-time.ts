@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { duration } from '../../src/model/duration.js';
 import { markdownTable } from '../../src/output/text/document-markdown.js';
 import { quote } from '../../src/remote/quote.js';
-import { median } from './measure.js';
+import { median } from './rounds.js';
 
 const { values } = parseArgs({ options: { rounds: { type: 'string', default: '3' } } });
 const succession = fileURLToPath(new URL('../../bin/succession', import.meta.url));

@@ -22,7 +22,8 @@ import { quote } from '../../src/remote/quote.js';
 import { testLab } from '../../test/support/zookeeper/lab.js';
 import { testSshd } from '../../test/support/zookeeper/ssh-server.js';
 import { backupTable, secondsCell } from './backup.js';
-import { median, signal, sleep } from './measure.js';
+import { signal, sleep } from './measure.js';
+import { median } from './rounds.js';
 
 const [megabytes = 1000, rounds = 3] = process.argv.slice(2, 4).map(Number);
 const only = process.argv[4];

@@ -19,7 +19,7 @@ export const serverOptions = '-Xms3g -Xmx3g -XX:-UseSerialGC -XX:+UseG1GC -XX:Co
 
 export const trees = {
   small: { nodes: 1000, sessions: 0, rounds: 5 },
-  large: { nodes: 1_000_000, sessions: 2000, rounds: 1 },
+  large: { nodes: 1_000_000, sessions: 2000, rounds: 3 },
 };
 
 /** The sessions of each library. 6 s was the default of Kafka, and 18 s is. */
@@ -32,12 +32,7 @@ export async function writeTree(folder: string, classPath: string, nodes: number
 }
 
 /** The servers still load the tree when it returns. The lab ends with this process. */
-export async function filledLab(
-  folder: string,
-  distribution: Distribution,
-  nodes: number,
-  reconfig: boolean,
-): Promise<Lab> {
+export async function filledLab(folder: string, distribution: Distribution, nodes: number): Promise<Lab> {
   const tree = join(folder, 'tree');
   await writeTree(tree, distribution.classPath, nodes);
   const ensemble = ensembleOf([1, 2, 3].map((id) => ({ id, address: `zk${id}` })));
@@ -53,7 +48,6 @@ export async function filledLab(
       spareAddresses: ['zk4'],
       tickMs: 2000,
       initLimit: 60,
-      reconfig,
       lingerMs: 1000,
     },
     signal,

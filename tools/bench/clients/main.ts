@@ -3,7 +3,6 @@
 // npm run bench:clients [-- --tree small,large] [--change restart,replace] [--by hand,ansible,succession] [--rounds 3] [--keep]
 //
 // All runs of one size use the same lab, one after the other. `--keep` leaves the folder with the logs of the servers and the runs.
-// `--reconfig` enables ZooKeeper's reconfiguration. It needs `--by succession --rounds 1`: the other ways edit static lists.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -22,8 +21,9 @@ import { kazoo, startSessions } from '../../clients/sessions.js';
 import { signal, sleep } from '../measure.js';
 import { type BackgroundSessions, startBackgroundSessions } from './background-sessions.js';
 import { filledLab, timeoutsMs, trees } from './filled-lab.js';
-import { type MeasuredRun, tables } from './table.js';
+import { type MeasuredRun, tables, idleMs, lostWrites, seenRow } from './table.js';
 import { type Change, type Way, ways } from './ways.js';
+import { chosen, inTurns, countIn } from '../rounds.js';
 
 const { values } = parseArgs({
   options: {
@@ -32,7 +32,6 @@ const { values } = parseArgs({
     by: { type: 'string', default: 'hand,ansible,succession' },
     rounds: { type: 'string' },
     zookeeper: { type: 'string' },
-    reconfig: { type: 'boolean', default: false },
     keep: { type: 'boolean', default: false },
   },
 });
@@ -42,8 +41,7 @@ const [chosenTrees, chosenChanges, chosenWays] = [
   chosen('--change', values.change, changes),
   chosen('--by', values.by, ways),
 ];
-if (values.reconfig && (values.by !== 'succession' || values.rounds !== '1'))
-  throw new Error('--reconfig needs --by succession --rounds 1');
+const rounds = values.rounds === undefined ? null : countIn('--rounds', values.rounds);
 const found = await findDistribution(values.zookeeper ?? null);
 if (found.kind === 'missing') throw new Error(`${found.what}: ${found.remedy}`);
 const folder = await mkdtemp(join(tmpdir(), 'succession-bench-'));
@@ -51,7 +49,7 @@ const curator = await buildCurator(folder);
 const runs: MeasuredRun[] = [];
 try {
   for (const [name, tree] of chosenTrees) {
-    const lab = await filledLab(join(folder, name), found.distribution, tree.nodes, values.reconfig);
+    const lab = await filledLab(join(folder, name), found.distribution, tree.nodes);
     try {
       await measureTree(lab, name, tree);
     } finally {
@@ -63,14 +61,7 @@ try {
   else await rm(folder, { recursive: true, force: true });
 }
 process.stdout.write(`ZooKeeper ${found.distribution.version}, three members\n\n${tables(runs)}`);
-
-function chosen<Value>(option: string, names: string, all: Readonly<Record<string, Value>>) {
-  return names.split(',').map((name) => {
-    const value = all[name];
-    if (value === undefined) throw new Error(`${option} ${name}: choose from ${Object.keys(all).join(', ')}`);
-    return [name, value] as const;
-  });
-}
+if (lostWrites(runs) !== 0) process.exitCode = 1;
 
 function restartOf(_lab: Lab, from: Ensemble, leader: Address): Change {
   return { kind: 'restart', from, to: from, leader };
@@ -94,22 +85,21 @@ async function measureTree(lab: Lab, name: string, tree: typeof trees.small): Pr
     lab.hosts.map(({ standIn }) => standIn),
     tree.sessions,
   );
+  const earlier = runs.length;
+  const add = async (kind: string, changeOf: typeof restartOf, way: string, make: Way): Promise<void> => {
+    while (background.counts().connected < tree.sessions) await sleep(100);
+    const change = changeOf(lab, ensemble, (await leadership(lab, ensemble)).leader);
+    const run = { job: `${name} tree, ${kind}`, way, ...(await measureRun(lab, change, make, background)) };
+    runs.push(run);
+    process.stderr.write(`${seenRow([run]).join(' | ')}\n`);
+    if (change.kind === 'replace') await orderServer(lab.directory, 'wipe', change.outgoing);
+    ensemble = change.to;
+  };
   try {
-    for (let round = 0; round < Number(values.rounds ?? tree.rounds); round += 1)
-      for (const [kind, changeOf] of chosenChanges)
-        for (const [way, make] of chosenWays) {
-          while (background.counts().connected < tree.sessions) await sleep(100);
-          const change = changeOf(lab, ensemble, (await leadership(lab, ensemble)).leader);
-          const run = {
-            job: `${name} tree, ${kind}`,
-            way,
-            ...(await measureRun(lab, change, make, background)),
-          };
-          runs.push(run);
-          process.stderr.write(`${new Date().toISOString()} ${tables([run]).split('\n')[2]}\n`);
-          if (change.kind === 'replace') await orderServer(lab.directory, 'wipe', change.outgoing);
-          ensemble = change.to;
-        }
+    for (const [kind, changeOf] of chosenChanges)
+      for (const [way, make] of inTurns(chosenWays, rounds ?? tree.rounds))
+        await add(kind, changeOf, way, make);
+    await add('no change', restartOf, '', () => sleep(idleMs(runs.slice(earlier))).then(() => null));
   } finally {
     background.stop();
   }

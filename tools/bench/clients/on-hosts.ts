@@ -18,7 +18,10 @@ import { labPrefix } from '../../dcos-lab/lab/lab-process.js';
 import { sleep } from '../measure.js';
 import { startBackgroundSessions } from './background-sessions.js';
 import { serverOptions, timeoutsMs, trees, writeTree } from './filled-lab.js';
-import { type MeasuredRun, tables } from './table.js';
+import { type MeasuredRun, tables, idleMs, lostWrites, seenRow } from './table.js';
+import { chosen, inTurns, countIn } from '../rounds.js';
+import { planOfRun } from '../apply.js';
+import type { Plan } from '../../../src/planner/plan.js';
 
 const { values } = parseArgs({
   options: {
@@ -40,8 +43,10 @@ interface Roles {
   readonly leaving: number;
 }
 
-const apply = async (...change: readonly string[]): Promise<void> =>
-  void succeeded(await zk.cli('apply', ...change, '--yes'));
+async function apply(change: string): Promise<Plan> {
+  succeeded(await zk.cli('apply', change, '--yes'));
+  return planOfRun(zk.state);
+}
 
 const ways = {
   hand: { name: 'hand', settings: [], make: byHand },
@@ -58,7 +63,7 @@ const ways = {
 };
 
 /** A careful operator without delay: the leader last, and a wait after each server until it serves. */
-async function byHand({ leader, staying, leaving }: Roles): Promise<void> {
+async function byHand({ leader, staying, leaving }: Roles): Promise<null> {
   const newList = `sed s/=zk${leaving}:/=m4:/`;
   const text = await zk.on(
     leaving,
@@ -68,6 +73,7 @@ async function byHand({ leader, staying, leaving }: Roles): Promise<void> {
   await zk.startServer(4);
   for (const machine of [staying, leader])
     await zk.on(machine, `${newList} -i ${configurationPath}; systemctl restart zookeeper; ${waitServing()}`);
+  return null;
 }
 
 async function epochOn(machine: number): Promise<number> {
@@ -90,7 +96,7 @@ async function startWith(tree: string, settings: readonly string[]): Promise<Rol
 
 async function measure(
   roles: Roles,
-  make: (roles: Roles) => Promise<void>,
+  make: (roles: Roles) => Promise<Plan | null>,
   count: number,
 ): Promise<Omit<MeasuredRun, 'job' | 'way'>> {
   const all = [...members, 4].map(zk.address);
@@ -103,7 +109,7 @@ async function measure(
     const ofKazoo = await startSessions([...zk.asOperator, ...kazoo], hosts, timeoutsMs);
     const ofStaying = await zk.sessions([roles.leader, roles.staying].map(zk.address), 2);
     const [epoch, fromMs] = [await epochOn(roles.leader), performance.now()];
-    await make(roles);
+    const plan = await make(roles);
     const tookMs = performance.now() - fromMs;
     await Promise.all([ofKazoo, ofCurator, ofStaying].map((sessions) => sessions.untilWriting()));
     const figures = await Promise.all([ofKazoo.stop(), ofCurator.stop(), ofStaying.stop()]);
@@ -116,38 +122,41 @@ async function measure(
       expiredInBackground: background.counts().expired,
       elections,
       tookMs,
-      plan: null,
+      plan,
     };
   } finally {
     background.stop();
   }
 }
 
-function chosen<Value>(
-  names: string,
-  all: Readonly<Record<string, Value>>,
-): readonly (readonly [string, Value])[] {
-  return Object.entries(all).filter(([name]) => names.split(',').includes(name));
+const runs: MeasuredRun[] = [];
+function add(run: MeasuredRun): void {
+  runs.push(run);
+  process.stderr.write(`${seenRow([run]).join(' | ')}\n`);
 }
 
-const runs: MeasuredRun[] = [];
 try {
-  for (const [name, { nodes, sessions, rounds }] of chosen(values.tree, trees)) {
+  const chosenWays = chosen('--by', values.by, ways);
+  for (const [name, { nodes, sessions, rounds }] of chosen('--tree', values.tree, trees)) {
+    const turns = inTurns(chosenWays, countIn('--rounds', values.rounds ?? `${rounds}`));
     const tree = join(folder, name);
     await writeTree(tree, (await jarsOf('3.8')).classPath, nodes);
-    for (let round = 0; round < Number(values.rounds ?? rounds); round += 1)
-      for (const [, way] of chosen(values.by, ways)) {
-        const run = {
-          job: `${name} tree`,
-          way: way.name,
-          ...(await measure(await startWith(tree, way.settings), way.make, sessions)),
-        };
-        runs.push(run);
-        process.stderr.write(`${tables([run]).split('\n')[2]}\n`);
-      }
+    for (const [, way] of turns)
+      add({
+        job: `${name} tree`,
+        way: way.name,
+        ...(await measure(await startWith(tree, way.settings), way.make, sessions)),
+      });
+    const wait = (): Promise<null> => sleep(idleMs(runs.slice(-turns.length))).then(() => null);
+    add({
+      job: `${name} tree, no change`,
+      way: '',
+      ...(await measure(await startWith(tree, []), wait, sessions)),
+    });
   }
 } finally {
   await zk.lab.end();
   await rm(folder, { recursive: true, force: true });
 }
-process.stdout.write(`${tables(runs).split('\n\n')[0]}\n`);
+process.stdout.write(tables(runs));
+if (lostWrites(runs) !== 0) process.exitCode = 1;

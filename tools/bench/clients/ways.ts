@@ -1,13 +1,8 @@
 // Three ways to make the same change.
 
-import { execFile } from 'node:child_process';
 import { mkdtemp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import type { Platform } from '../../../src/engine/contract/platform.js';
-import { readJournal } from '../../../src/engine/journal/read-journal.js';
-import { listRuns, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { type Lab, waitServing } from '../../../src/lab/processes/lab.js';
 import { type Address, addressesIn, type Ensemble } from '../../../src/model/ensemble.js';
 import type { Plan } from '../../../src/planner/plan.js';
@@ -16,6 +11,7 @@ import { zookeeperPlatform } from '../../../src/platforms/zookeeper/platform.js'
 import { localTransport } from '../../../src/remote/local.js';
 import { runPlaybook } from '../ansible-restart.js';
 import { perform, settles } from '../literal-runbook.js';
+import { planOfRun, runApply } from '../apply.js';
 
 export type Change = { readonly from: Ensemble; readonly to: Ensemble; readonly leader: Address } & (
   | { readonly kind: 'restart' }
@@ -59,17 +55,8 @@ const bySuccession: Way = async (lab, change, folder) => {
   await writeFile(clusterFile, renderClusterFile({ ...lab.cluster, ensemble: change.from }));
   const options =
     change.kind === 'restart' ? ['--restart'] : [`--replace=${change.outgoing}=${change.fresh}`];
-  const { stdout, stderr } = await promisify(execFile)(
-    fileURLToPath(new URL('../../../bin/succession', import.meta.url)),
-    ['apply', ...options, '--cluster', clusterFile, '--yes'],
-    { env: { ...process.env, SUCCESSION_HOME: home } },
-  );
-  await writeFile(join(home, 'output.txt'), stderr + stdout);
-  const [run = ''] = await listRuns(home);
-  const journal = await readJournal(runFolder(home, run).journal);
-  const first = journal.kind === 'read' ? journal.records[0] : undefined;
-  if (first?.kind !== 'run-started') throw new Error(`${home} has no run`);
-  return first.plan;
+  await runApply(home, clusterFile, options);
+  return planOfRun(home);
 };
 
 export const ways: Readonly<Record<string, Way>> = {

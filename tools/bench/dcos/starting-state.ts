@@ -61,7 +61,8 @@ async function electLeader(place: Workplace, { masters, leader }: Job): Promise<
     if (present === undefined) continue;
     const others = masters.filter((address) => address !== present);
     await runOn(place, present, 'curl -fsS http://localhost:8181/exhibitor/v1/cluster/stop');
-    // A check of Exhibitor can start the old leader at once, and it can win again. The next round then stops it again.
+    // A check of Exhibitor can start the old leader at once. If the others need a second for their vote, it wins again by its
+    // higher id, and none of them ever leads. The next round then stops it again.
     await waitUntilComplete(
       async () => ((await zooKeeperLeaders(others)).length > 0 ? null : 'no other leader'),
       electionMs,

@@ -1,10 +1,10 @@
 // The table of docs/benchmarks.md, one row at a time.
 
 import { duration } from '../../../src/model/duration.js';
-import { median } from '../measure.js';
 import type { DownTime } from './down-times.js';
 import type { JobName, MesosLeader } from './jobs.js';
 import type { Outcome } from './workplace.js';
+import { median } from '../rounds.js';
 
 /** The measurements of one run. */
 export interface JobFigures {

@@ -12,10 +12,10 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { duration } from '../../../src/model/duration.js';
 import { tenThousandAgents } from '../../../test/support/dcos/ten-thousand-agents.js';
-import { median } from '../measure.js';
 import { roundWithFaults } from './fleet-faults.js';
 import { type FleetMeasure, prepareRound, runOnFleet } from './fleet-run.js';
 import { type Fleet, startFleet } from './fleet.js';
+import { median } from '../rounds.js';
 
 const { values } = parseArgs({
   options: {
