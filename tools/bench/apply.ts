@@ -1,5 +1,7 @@
 // Runs `succession apply` as users do: the whole command, in its own process.
 
+// A journal can be read only if the platform of its plan is known.
+import '../../src/platforms/registry.js';
 import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -24,6 +26,6 @@ export async function planOfRun(home: string): Promise<Plan> {
   const [run = ''] = await listRuns(home);
   const journal = await readJournal(runFolder(home, run).journal);
   const first = journal.kind === 'read' ? journal.records[0] : undefined;
-  if (first?.kind !== 'run-started') throw new Error(`${home} has no run`);
+  if (first?.kind !== 'run-started') throw new Error(`${home} has no run that can be read: ${journal.kind}`);
   return first.plan;
 }

@@ -63,7 +63,7 @@ function byCommand(plan: Plan): Work {
     const planFile = join(home, 'plan.json');
     await writeFile(planFile, JSON.stringify(plan));
     // Neither the runbook nor a run on DC/OS copies ZooKeeper's files.
-    await runApply(home, lab.clusterFile, [planFile, '--no-backup']);
+    await runApply(home, lab.clusterFile, [planFile, '--no-backup', '--clients-ready']);
     return '';
   };
 }

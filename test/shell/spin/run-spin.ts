@@ -29,15 +29,6 @@ export const smallModels: SpinOptions = {
   limitMs: 120_000,
 };
 
-/** For models with millions of states. */
-export const largeModels: SpinOptions = {
-  rules: 'first',
-  optimise: '-O2',
-  maxDepth: 5_000_000,
-  maxMegabytes: 6000,
-  limitMs: 600_000,
-};
-
 /** Exact: Spin stores complete states. */
 export interface SpinVerdict {
   /** `cut-short`: a limit of time, depth or memory was reached, and `broken` can be incomplete. */

@@ -11,7 +11,7 @@ export interface Tried {
   readonly lostWrites: number;
 }
 
-/** A row of the table in `docs/benchmarks.md`, or a share of it. */
+/** A row of the campaign's table, or a share of it. */
 interface Tally {
   readonly row: string;
   readonly tries: number;
