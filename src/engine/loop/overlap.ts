@@ -4,7 +4,7 @@
 // can't disturb the voters runs during that wait, which saves about one such wait in each stage:
 //
 // - `beginsWithCopy`: the next stage starts its seed at once, and the wait after this stage runs while the seed copies.
-// - `onlyStartsCopy`: the first wait of a run does that too.
+// - `onlyStartsCopy`: the first wait of a run also runs while a new member copies the data.
 // - `holdDuringFirstTasks`: the first gate of a run waits during the checks and the backup.
 // - `prepareDuringFirstGate`: the first gate of a process waits while the tasks before the stage prepare files.
 // - `checkDuringLastGate`: the checks after a stage begin while its last gate waits.
@@ -40,7 +40,10 @@ export function beginsWithCopy(stage: Stage | undefined): boolean {
   );
 }
 
-/** A seed beside a present member does not count: it can disturb that member, and a rollback of the previous stage could not remove it. */
+/**
+ * Whether the step starts a new member without a vote. A seed beside a present member does not count: it can disturb that
+ * member, and a rollback of the previous stage could not remove it.
+ */
 export function onlyStartsCopy(stage: Stage, { kind, host }: Pick<Step, 'kind' | 'host'>): boolean {
   return ['seed', 'join'].includes(kind) && idOf(stage.from, host) === undefined;
 }

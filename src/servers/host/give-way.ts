@@ -2,7 +2,7 @@ import { shellFile, type ShellPart } from '../../remote/shell-file.js';
 
 const giveWayFile = shellFile(new URL('./shell/give-way.sh', import.meta.url));
 
-/** Less is read in a moment. At a low priority, a busy host would make seconds of that. */
+/** Smaller files keep the usual priority: at a low one, a busy host would need seconds for a short read. */
 const heavyBytes = 32 * 1024 ** 2;
 
 /** The start of a script that reads or copies so many bytes beside a server. Not for the shell that `onlyReads` shares. */
