@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { completeSnapshot as tree, logRecord } from '../../../test/support/zookeeper/data-files.js';
 import {
   dataFolderWith,
@@ -219,4 +219,19 @@ test('one member does not free a disk while the logs of another one are not read
   } as const;
   const question = { disk, served: async () => served, mayBeAhead: false, depth: 'all-logs' } as const;
   expect(await compareHistory(question)).toMatchObject({ kind: 'unread' });
+});
+
+test.each([
+  [
+    'autopurge has left a log that begins an epoch',
+    { 'snapshot.300000002': tree, ...late },
+    'unknown',
+    false,
+  ],
+  ['a leader of 3.4 has begun anew', late, 'other-history', true],
+])('if %s, the listing decides whether logs are read', async (_, served, kind, isRead) => {
+  const disk = await diskWith(usual);
+  const open = vi.fn(disk.open);
+  expect(await ask({ ...disk, open }, await diskWith(served), 'listing')).toMatchObject({ kind });
+  expect(open.mock.calls.length > 0).toBe(isRead);
 });

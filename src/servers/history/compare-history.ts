@@ -13,7 +13,7 @@ import type { TransactionMark, RecordRun } from '../disk/formats/log-format.js';
 import { lastLogged } from '../disk/log-ends.js';
 import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
 import { counterOf } from '../disk/transaction-chain.js';
-import { findTransaction, type Skipped } from './find-transaction.js';
+import { findTransaction, type Skipped, mayBePurgedBefore } from './find-transaction.js';
 import type { ServedHistory } from './served-history.js';
 import { skippedWrites } from './skipped-writes.js';
 import { type LogOutline, outlineOf, type Stretch } from './stretches.js';
@@ -120,8 +120,10 @@ function isSuspect(mark: TransactionMark, { disks }: ServedHistory): boolean {
   return disks.some(({ listing: { files, logStarts } }) => {
     if (logStarts.some(({ zxid, at }) => zxid <= mark.zxid && at > mark.at)) return true;
     const oldestLog = newestFirst(files, 'log').at(-1)?.zxid;
-    if (oldestLog !== undefined && (oldestLog <= mark.zxid || counterOf(oldestLog) !== 1n)) return false;
-    return files.every((file) => (oldestLog !== undefined && file.zxid >= oldestLog) || isEmptyTree(file));
+    if (oldestLog === undefined) return files.every(isEmptyTree);
+    if (oldestLog <= mark.zxid || counterOf(oldestLog) !== 1n || mayBePurgedBefore(files, oldestLog))
+      return false;
+    return files.every((file) => file.zxid >= oldestLog || isEmptyTree(file));
   });
 }
 

@@ -79,17 +79,24 @@ async function findOn(disk: DiskFiles, mark: TransactionMark, servedZxid: bigint
 
   // A leader that has had no transaction yet reports the zxid 0 of its epoch.
   const next = logged.next ?? servedZxid + 1n;
-  const snapshots = newestFirst(listing.files, 'snapshot');
-  const base = snapshots.find(({ zxid }) => zxid < next);
+  const base = newestFirst(listing.files, 'snapshot').find(({ zxid }) => zxid < next);
   if (next <= mark.zxid || counterOf(next) !== 1n || listing.files.length === 0) return noLog;
   if (base !== undefined && base.zxid >= mark.zxid)
     return (await hasNeverHadZnodes(disk, base)) ? { kind: 'skipped', host, after: 0n, next } : noLog;
-  // A purge can have deleted the snapshot by which this server got the transaction. Only 3.4 begins without a snapshot.
-  if (base === undefined && snapshots.length > 0) return noLog;
+  if (mayBePurgedBefore(listing.files, next)) return noLog;
   if (before === undefined && listing.files.some(({ kind, zxid }) => kind === 'log' && zxid <= mark.zxid))
     return noLog;
   const [ofLog, ofSnapshot] = [before?.zxid ?? 0n, base?.zxid ?? 0n];
   return { kind: 'skipped', host, after: ofLog > ofSnapshot ? ofLog : ofSnapshot, next };
+}
+
+/**
+ * Whether a purge can have deleted the snapshot by which a server got the transactions before `zxid`. Its files then say
+ * nothing about them. Only 3.4 begins without a snapshot.
+ */
+export function mayBePurgedBefore(files: readonly DiskFile[], zxid: bigint): boolean {
+  const oldest = newestFirst(files, 'snapshot').at(-1);
+  return oldest !== undefined && oldest.zxid >= zxid;
 }
 
 /** A server loads its newest snapshot, and then the later transactions. */
