@@ -1,5 +1,5 @@
 # Cluster file of a ZooKeeper ensemble with all usual keys. `succession init HOST` writes a short one: live members tell the
-# rest. Every key: docs/reference/cluster-file.md.
+# rest. Every key: `succession help cluster-file`.
 #
 #   succession status
 #   succession plan --replace 10.0.0.12=10.0.0.14

@@ -26,7 +26,7 @@ const programs = {
  */
 const shared = [
   { by: /./, code: ['cli/main.ts'] },
-  { by: /\/commands\/(?!completion|explain)|-cluster\.ts$/, code: ['cli/commands/status.ts'] },
+  { by: /\/commands\/(?!completion|explain|help)|-cluster\.ts$/, code: ['cli/commands/status.ts'] },
   {
     by: /\/commands\/(?:apply|approve|audit|backup|init|lab|rehearse|resume|runs|watch)|-cluster\.ts$/,
     code: ['platforms/read-cluster.ts', 'platforms/zookeeper/live-cluster.ts'],

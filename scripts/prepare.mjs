@@ -1,16 +1,7 @@
 // Makes the content of the package: the build, the types and the manual pages. npm runs this script before it packs a
 // folder, which it also does to install from a git URL.
 
-import {
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  readlinkSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync, realpathSync, rmSync } from 'node:fs';
 import { basename, isAbsolute, join } from 'node:path';
 import process from 'node:process';
 import { build } from './build.mjs';
@@ -45,12 +36,6 @@ function keepPublicTypes() {
     const path = join(folder, name);
     if (!reached.has(path) && lstatSync(path).isFile()) rmSync(path);
   }
-  // The types of schemas are deeply nested, so much of these files is indentation.
-  for (const path of reached)
-    writeFileSync(
-      path,
-      readFileSync(path, 'utf8').replaceAll(/^(?: {4})+/gm, (blanks) => '\t'.repeat(blanks.length / 4)),
-    );
 }
 
 /** @param {string} name @param {readonly string[]} args */

@@ -31,11 +31,12 @@ const summaries = {
   watch: 'Show a run or a plan in the browser',
   runs: 'List runs, or abandon one',
   show: 'Show the report of a run',
-  explain: 'Explain a failure code',
+  explain: 'List the codes of failures and checks, or explain one',
   agents: 'Give DC/OS agents the configuration of their masters',
   audit: 'Find hard-coded addresses of DC/OS masters',
   lab: 'Run ZooKeeper servers for tests on this machine',
   completion: 'Print a completion script for your shell',
+  help: 'List, show or search the pages of the manual',
 };
 
 type LoadCommand = () => Promise<(program: Program) => Command>;
@@ -60,6 +61,7 @@ const loaders: Readonly<Record<string, LoadCommand>> = {
   audit: async () => (await import('./commands/audit.js')).auditCommand,
   lab: async () => (await import('./commands/lab.js')).labCommand,
   completion: async () => (await import('./commands/completion.js')).completionCommand,
+  help: async () => (await import('./commands/help.js')).helpCommand,
 } satisfies Record<keyof typeof summaries, LoadCommand>;
 
 /**
@@ -93,7 +95,6 @@ export async function buildProgram(
       'print the version; with --details also the commit',
     )
     .helpOption('-h, --help', 'print help')
-    .helpCommand('help [command]', 'Print the help of a command')
     .addOption(
       new Option('-o, --output <format>', 'format')
         .choices([...commonFormats, ...monitorFormats])

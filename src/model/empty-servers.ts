@@ -11,7 +11,7 @@ export const emptyQuorumDanger =
 export const emptyQuorumWarning = `Do not start a server without data by hand: ${emptyQuorumDanger}.`;
 
 /** A sentence: where the operator reads on. */
-export const emptyServersGuide = 'docs/how-to/recover-a-dead-member.md says what to do instead.';
+export const emptyServersGuide = '`succession help recover-a-dead-member` says what to do instead.';
 
 /** An instruction for a failure, where it is not known which of the members have data. */
 export const startOnlyWithData = `start only members that still have their data: ${emptyQuorumDanger}`;

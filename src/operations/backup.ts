@@ -24,7 +24,7 @@ const requestSchema = z.strictObject({
 
 export type BackupOptions = z.input<typeof requestSchema>;
 
-/** `saved`: the archive is whole, and has each write that was acknowledged before the call. */
+/** `saved`: the archive is intact, and has each write that was acknowledged before the call. */
 export type BackupOutcome = { readonly kind: 'saved'; readonly backup: SavedBackup } | Failed;
 
 /** Writes the snapshots and logs of one member as a tar.gz. It stops no server, and changes no znode. */
@@ -73,7 +73,7 @@ async function copyCluster(
   const notes = [
     ...leftOut.map(
       (reason) =>
-        `On ${manifest.member}, ${reason}. The archive is whole without it, but can reach less far back.`,
+        `On ${manifest.member}, ${reason}. The archive is intact without it, but can reach less far back.`,
     ),
     ...(cluster.services === null
       ? []
@@ -99,7 +99,7 @@ function noBackupWords({ kind }: NoBackup, status: string): readonly string[] {
         `To see what helps: ${spell({ kind: 'explain', code: 'two-leaders' })}`,
       ];
     case 'none-whole':
-      return ['no member has given a whole copy', `To check the members and their disks: ${status} --deep`];
+      return ['no member has given an intact copy', `To check the members and their disks: ${status} --deep`];
     case 'broken-off':
       return ['the copy has broken off', 'Discard what was written, and try again.'];
   }

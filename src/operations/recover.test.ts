@@ -27,7 +27,7 @@ async function problemOf(options: RecoverOptions, version = '1.13.9'): Promise<r
 test('on DC/OS with CockroachDB it names the page about the other stores', async () => {
   expect(await problemOf({ gone: ['192.0.2.1', '192.0.2.2'] })).toEqual([
     'not-as-expected',
-    expect.stringContaining('docs/how-to/lost-quorum-on-dcos.md'),
+    expect.stringContaining('succession help lost-quorum-on-dcos'),
   ]);
 });
 

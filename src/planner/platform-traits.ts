@@ -132,7 +132,7 @@ export interface PlatformTraits {
   readonly capabilities: Capabilities;
   /** The work that the platform never does: why, and what to do instead. */
   readonly refusals?: Partial<Readonly<Record<RefusableWork, Pick<Fault, 'message' | 'remedy'>>>>;
-  /** If a recovery takes no new addresses, and not every cluster: what it `needs`, why it refuses, and the page for both. */
+  /** If a recovery takes no new addresses, and not every cluster: what it `needs`, why it refuses, and the command that shows its page. */
   readonly lostQuorum?: { readonly needs: string; readonly reason: string; readonly page: string };
   /** How long a step takes with its gate, in ms, if no earlier run measured it. */
   readonly stepMs: Readonly<Record<StepKind, number>>;

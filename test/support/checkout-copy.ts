@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { buildPackages } from '../../scripts/npm-packages.mjs';
 
 const root = join(import.meta.dirname, '../..');
-const folders = ['bin', 'dashboard', 'examples', 'schemas', 'scripts', 'src'];
+const folders = ['bin', 'dashboard', 'docs', 'examples', 'schemas', 'scripts', 'src'];
 
 /** Runs git in the folder, whatever the settings of the user are. Returns its output. */
 export function git(folder: string, ...args: readonly string[]): string {

@@ -18,7 +18,9 @@ export function backupCommand(program: Program): Command {
     .addOption(clusterOption())
     .example('Write an archive', 'succession backup zookeeper.tar.gz')
     .example('Send it to another program', 'succession backup - | aws s3 cp - s3://backups/zookeeper.tar.gz')
-    .note('Exit status 0: the archive is whole, and has each write that was acknowledged before the command.')
+    .note(
+      'Exit status 0: the archive is intact, and has each write that was acknowledged before the command.',
+    )
     .action(async (name: string, { cluster }: { cluster?: string }, command: Command) => {
       const context = program.context(command);
       const [request, operator] = [{ home: context.home, cluster }, terminalOperator(context)];

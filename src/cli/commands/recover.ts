@@ -52,7 +52,7 @@ export function recoverCommand(program: Program): Command {
       ),
     )
     .addOption(repeatable('--replace <OLD=NEW>', 'give the server id of a gone host to a new host'))
-    .option('--from-disk <A>', 'use the data of this host; default: the whole disk with the newest data')
+    .option('--from-disk <A>', 'use the data of this host; default: the intact disk with the newest data')
     .option('--from-backup <run>', 'use this kept disk or backup; with --from-disk, that on this host')
     .option('--from-folder <path>', 'use the snapshots and logs in this folder of this machine')
     .option('--from-file <file>', 'use this archive of `succession backup` or tar, or this snapshot')

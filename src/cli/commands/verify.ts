@@ -13,7 +13,7 @@ import type { Program } from '../terminal/terminal.js';
 export function verifyCommand(program: Program): Command {
   return new EnvironmentCommand('verify')
     .description(
-      'Prove that the steps of a plan file are safe, including an edited one. Or check that a backup is whole.',
+      'Prove that the steps of a plan file are safe, including an edited one. Or check that a backup is intact.',
     )
     .argument('<file>', 'plan from `succession plan -o json`, or archive; - for standard input')
     .option('--faults <n>', 'faults that each stage must tolerate; default: as in the plan', integer(0, 7))
@@ -22,7 +22,7 @@ export function verifyCommand(program: Program): Command {
     .example('Look for failures under two faults', 'succession verify plan.json --faults 2 -o markdown')
     .example('Check a backup, without a cluster', 'succession verify zk.tar.gz')
     .note(
-      'Exit status: 0 safe, or whole; 3 unsafe, not fully proved, or not whole; 2 no valid plan, or not read.',
+      'Exit status: 0 safe, or intact; 3 unsafe, not fully proved, or not intact; 2 no valid plan, or not read.',
     )
     .action(async (file: string, options: { readonly faults?: number }, command: Command) => {
       const context = program.context(command);

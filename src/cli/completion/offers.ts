@@ -3,6 +3,7 @@
 import type { Argument, Command, Option } from 'commander';
 import { newestReleases } from '../../model/change/upgrade.js';
 import { commonFormats } from '../terminal/terminal.js';
+import { readTopics } from '../manual/pages.js';
 
 /** Marks for paths, which the shell completes. */
 const paths: Readonly<Record<string, string>> = { file: ':file', plan: ':file', folder: ':folder' };
@@ -21,15 +22,13 @@ export async function offersFor(
   const { command, option, position, home } = readWords(program, separated(words).slice(0, -1));
   if (option === undefined && words.at(-1)?.startsWith('-'))
     return [...new Set([command, program].flatMap(optionLines))];
-  if (option === undefined && command.commands.length > 0)
-    return command
-      .createHelp()
-      .visibleCommands(command)
-      .map((child) => `${child.name()}\t${child.description()}`);
+  if (option === undefined && command.commands.length > 0) return commandLines(command);
   const taker = option ?? command.registeredArguments[position];
   if (taker === undefined) return [];
   const name = labelOf(taker);
   if (name === 'run') return listRuns(home);
+  if (name === 'topic')
+    return [...commandLines(program), ...readTopics().map((topic) => `${topic.name}\t${topic.summary}`)];
   if (option?.long === '--upgrade-to') return newestReleases;
   if (option?.long === '--output' && command.name() !== 'status') return commonFormats;
   return taker.argChoices ?? [paths[name] ?? []].flat();
@@ -42,6 +41,13 @@ function separated(words: readonly string[]): readonly string[] {
     .replaceAll(/\n?([=:])\n?/g, '$1')
     .split('\n')
     .flatMap((word) => /^(--[a-z-]+)=(.*)$/.exec(word)?.slice(1) ?? [word]);
+}
+
+function commandLines(command: Command): readonly string[] {
+  return command
+    .createHelp()
+    .visibleCommands(command)
+    .map((child) => `${child.name()}\t${child.description()}`);
 }
 
 function optionLines(command: Command): readonly string[] {

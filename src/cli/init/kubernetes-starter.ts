@@ -72,7 +72,7 @@ function starterFor(name: string, place: Readonly<Record<string, string | undefi
     value === undefined ? [] : [`  ${key}: ${JSON.stringify(value)}\n`],
   );
   return `# A ZooKeeper ensemble on Kubernetes, for Succession. It reads the members and their settings from the pods, each time.
-# docs/reference/cluster-file.md lists all keys.
+# \`succession help cluster-file\` lists all keys.
 schema: succession.cluster/1
 name: ${JSON.stringify(name)}
 platform: kubernetes

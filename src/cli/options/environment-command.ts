@@ -73,7 +73,7 @@ export class EnvironmentCommand extends Command {
     return super.error(message, options);
   }
 
-  /** Commander answers `help pln` with the whole help and no reason. */
+  /** Commander answers `lab help strat` with the whole help and no reason. */
   override help(context?: HelpContext): never;
   override help(edit: (text: string) => string): never;
   override help(given?: HelpContext | ((text: string) => string)): never {

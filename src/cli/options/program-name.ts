@@ -29,7 +29,7 @@ export function programName(
 
 /** Commands in texts for people, such as `succession resume RUN`. Not after a folder. */
 const command =
-  /(?<![\w/.-])succession (?=(?:apply|approve|agents|audit|backup|completion|explain|init|lab|plan|rehearse|resume|rollback|recover|runs|show|status|verify|watch)\b)/g;
+  /(?<![\w/.-])succession (?=(?:apply|approve|agents|audit|backup|completion|explain|help|init|lab|plan|rehearse|resume|rollback|recover|runs|show|status|verify|watch)\b)/g;
 
 /** The text with commands that work when they are copied into this shell. `home`: the value of the option `--home`. */
 export function callable(text: string, home?: string): string {

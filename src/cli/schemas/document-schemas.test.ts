@@ -11,7 +11,7 @@ import { replaySchema } from '../../output/plan/replay-document.js';
 import { savedBackupSchema } from '../../output/recovery/backup-document.js';
 import { reportSchema } from '../../output/report/report.js';
 import { agentsReportSchema } from '../../output/status/agents.js';
-import { explanationSchema } from '../../output/status/failure-pages.js';
+import { explanationSchema, explanationsSchema } from '../../output/status/failure-pages.js';
 import { statusSchema } from '../../output/status/status-schema.js';
 import { planSchema } from '../../planner/plan.js';
 import { verificationSchema } from '../../planner/verify/verification.js';
@@ -34,6 +34,7 @@ const documentSchemas: Readonly<Record<string, z.ZodType>> = {
   runs: runsSchema,
   notification: notificationSchema,
   explanation: explanationSchema,
+  explanations: explanationsSchema,
   'journal-record': journalRecordSchema,
   live: liveReadingSchema,
   run: runSchema,

@@ -18,7 +18,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'Do not restart any member: after some elections, this member would join and take the data of the others.',
       'Decide which data are right. `succession recover --from-disk HOST` gives the data of that host to all members, and keeps a copy of each disk.',
       'If the served data are right, `succession apply --rebuild HOST --give-up-disk HOST` needs no outage, and keeps the files of that host.',
-      'On DC/OS, read `docs/how-to/lost-quorum-on-dcos.md`.',
+      'On DC/OS, read `succession help lost-quorum-on-dcos`.',
     ],
   },
   'former-data': {
@@ -198,7 +198,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence: '`zoo.cfg`, the Java options of the server, and `--set`.',
     remedy: [
       'Change the setting or the image, and restart the members by hand, one at a time and the leader last.',
-      'Weights on Kubernetes need another order: see docs/how-to/kubernetes.md#remove-weights.',
+      'Weights on Kubernetes need another order: see `succession help statefulsets remove-weights`.',
     ],
   },
   'not-serving': {
@@ -290,7 +290,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence:
       'The variables of the present container, beside `zoo.cfg` and `myid`. Succession reads neither your Compose file nor a `zoo.cfg` that is built into your image.',
     remedy: [
-      'Set the printed values, and create the containers again: see [Docker Compose](../how-to/use-docker-compose.md).',
+      'Set the printed values, and create the containers again: see `succession help use-docker-compose`.',
     ],
   },
   'small-heap': {
@@ -315,7 +315,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
   'other-owner': {
     meaning:
-      'Another program manages the server, and can undo a change. Read `docs/how-to/other-managers.md`.',
+      'Another program manages the server, and can undo a change. Read `succession help other-managers`.',
     cause: 'Exhibitor, Cloudera Manager, Ambari, Puppet, Chef, Salt, Ansible or Kubernetes.',
     evidence: 'A comment in `zoo.cfg`, the path of that file, or a running agent.',
     remedy: ['Pause that program for the run, and make the same change in it before it runs again.'],
@@ -351,7 +351,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     remedy: [
       'Do not delete the pod, upgrade the chart or drain its node.',
       'Run the command that `succession status` prints. It gives the volume to a new claim, and stops no pod. Then resume a run that has stopped.',
-      'Without the right to patch volumes, copy the data as docs/how-to/kubernetes.md describes.',
+      'Without the right to patch volumes, copy the data as `succession help kubernetes if-a-claim-was-deleted` describes.',
     ],
   },
   'no-claim': {
@@ -380,7 +380,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     remedy: [
       'If a run of `--replicas` is open, resume it or roll it back.',
       'If no pod has restarted since the size was changed by hand, undo that change in the chart, and use `--replicas`.',
-      'Otherwise read `docs/how-to/kubernetes.md` before you delete a pod.',
+      'Otherwise read `succession help kubernetes without-the-run` before you delete a pod.',
     ],
   },
   rollout: {

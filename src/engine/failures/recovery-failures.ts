@@ -48,13 +48,13 @@ export const recoveryFailures = {
   'compare-disks': {
     meaning: 'It is not clear which data a recovery must keep. No data were changed.',
     cause:
-      'A quorum serves, no disk has data, the source is not whole, a disk with logs is not mounted, the disks have two histories, or they have changed since you confirmed the recovery.',
+      'A quorum serves, no disk has data, the source is not intact, a disk with logs is not mounted, the disks have two histories, or they have changed since you confirmed the recovery.',
     responsible: 'operator',
     evidence:
-      'The epoch and the size of each disk, up to which transaction it is whole, and what is missing.',
+      'The epoch and the size of each disk, up to which transaction it is intact, and what is missing.',
     remedy: [
       'Choose the data with `--from-disk HOST`, `--from-backup RUN`, `--from-file FILE` or `--from-folder PATH`. The message has the commands.',
-      'If no source is whole, `--allow-damaged-source` keeps the transactions before the damage.',
+      'If no source is intact, `--allow-damaged-source` keeps the transactions before the damage.',
     ],
   },
   'copy-data': {

@@ -34,7 +34,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     responsible: 'operator',
     evidence: 'The list and the id on the host, and those that the stage expects.',
     remedy: [
-      'Find out what changed it, and stop that. `docs/how-to/other-managers.md` names the usual programs.',
+      'Find out what changed it, and stop that. `succession help other-managers` names the usual programs.',
       'Restore the expected list. On DC/OS run the `dcos_node_upgrade.sh` that the log of this run names after `configure`.',
       'Resume.',
     ],
@@ -76,7 +76,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     remedy: [
       'Restart nothing.',
       'Find the side that has a majority of the last safe ensemble.',
-      'If one leader is a standalone server with the data that you need, its side is the one to keep: see docs/how-to/grow-a-standalone-server.md.',
+      'If one leader is a standalone server with the data that you need, its side is the one to keep: see `succession help grow-a-standalone-server`.',
       'Stop the servers of the other side, and keep their disks.',
     ],
   },
@@ -250,7 +250,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     remedy: [
       'Keep every disk, also those of removed members.',
       'Compare the members before you wipe anything.',
-      'Report it, with the files that `docs/how-to/report-a-bug.md` lists.',
+      'Report it, with the files that `succession help report-a-bug` lists.',
     ],
   },
 };

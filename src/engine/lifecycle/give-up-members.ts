@@ -206,6 +206,6 @@ function nothingChanged({ run, plan }: RunState): Failure {
     message: `run ${run} has changed nothing yet, so it has no stage to finish without a member`,
     seen: [],
     expected: `a run that has begun to change ${formatList(plan.from.map(({ address }) => address))}`,
-    next: ['make the ensemble whole with a new plan, and then apply the change again'],
+    next: ['make the ensemble complete with a new plan, and then apply the change again'],
   };
 }

@@ -55,7 +55,7 @@ type Scope = 'under way' | 'finished';
 
 /**
  * A rollback undoes the stage that is under way. A finished stage is undone only if it was an upgrade, or if a member does
- * not serve after it. From a whole ensemble, the operator goes back with a new plan. Read-only.
+ * not serve after it. From a complete ensemble, the operator goes back with a new plan. Read-only.
  */
 export async function planRollback(ports: RollbackPorts, state: RunState): Promise<RollbackPlan> {
   const earlier = await undoStageBeforeCopies(ports, state);

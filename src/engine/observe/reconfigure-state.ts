@@ -165,7 +165,7 @@ function notReconfigurable(address: Address, what: string): Failure {
     seen: [`${address}: ${what}`],
     expected: 'servers with reconfigEnabled=true, which tell their server list',
     next: [
-      'set reconfigEnabled=true and 4lw.commands.whitelist=srvr,mntr,conf on every member, one restart each, or plan without --reconfig',
+      'set reconfigEnabled=true and add srvr, mntr and conf to 4lw.commands.whitelist on every member, one restart each, or plan without --reconfig',
     ],
   };
 }

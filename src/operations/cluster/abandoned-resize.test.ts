@@ -82,5 +82,5 @@ test('a pod that the leader lists, and that the chart has taken away, does not h
 
 test('the finding about the size leads to the steps of the manual', () => {
   const [obstacle] = setObstacles(storedSet(), viewOf(setObject({ replicas: 4 })));
-  expect(obstacle?.remedy).toContain('kubernetes.md#without-the-run');
+  expect(obstacle?.remedy).toContain('succession help kubernetes without-the-run');
 });

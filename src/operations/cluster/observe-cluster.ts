@@ -174,7 +174,7 @@ export function isReachable({ hosts, platform }: LiveCluster, { address }: Membe
 export async function firstSnapshot(cluster: LiveCluster, stop: AbortSignal): Promise<ClusterSnapshot> {
   const snapshot = await withOneLeader(cluster, stop);
   const [danger, ...remedy] = halfGrown(cluster, snapshot);
-  // Without a remedy here, the later check of the server lists has the way on.
+  // Without a remedy here, the later check of the server lists has the next step.
   if (danger !== undefined && remedy.length > 0)
     throw notAsExpected(danger, ...remedy.map((line) => `  ${line}`));
   return snapshot;

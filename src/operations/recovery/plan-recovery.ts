@@ -33,7 +33,7 @@ function requireRecoverable({ name, platform, recovery }: LiveCluster): SurveyRe
   );
 }
 
-/** Throws with the cause and the way on if the recovery can't start. */
+/** Throws with the cause and the next step if the recovery can't start. */
 export async function planRecovery(
   { signal: stop, say }: Pick<OperationContext, 'signal' | 'say'>,
   described: LiveCluster,

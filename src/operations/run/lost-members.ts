@@ -115,7 +115,7 @@ function consequences(
     ...(omitted === 0 || direction === 'rollback'
       ? []
       : [
-          `The run then ends, and leaves out ${countWords(omitted, 'later stage')}: the plan was proved for a whole ensemble.`,
+          `The run then ends, and leaves out ${countWords(omitted, 'later stage')}: the plan was proved for a complete ensemble.`,
         ]),
   ];
 }

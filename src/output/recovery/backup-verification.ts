@@ -12,7 +12,7 @@ export const backupVerificationSchema = z.object({
   file: z.string(),
   /** `damaged`: a recovery can use the data up to `last`, but later ones are missing, or can be. */
   verdict: z.enum(['whole', 'damaged', 'unusable']),
-  /** What is wrong, and what helps. Null if it is whole. */
+  /** What is wrong, and what helps. Null if it is intact. */
   fault: z.object({ reason: z.string(), remedy: z.string() }).nullable(),
   /** Null if it is unusable. */
   last: lastTransactionSchema.nullable(),
@@ -33,7 +33,7 @@ export function backupVerificationDocument({
       ? 'It has no manifest, so nothing shows its cluster, or whether it has the last log of its server.'
       : `It is a backup of ${manifest.cluster} (ZooKeeper ${manifest.zookeeper}), taken from ${manifest.member} at ${timeWords(manifest.createdAt)}. All files have the checksums of its manifest.`;
   return {
-    title: `The backup in ${file} is ${verdict === 'damaged' ? 'not whole' : verdict}`,
+    title: `The backup in ${file} is ${verdict === 'whole' ? 'intact' : verdict}`,
     blocks: compact([
       fault !== null && paragraph([span('bad', 'Fault'), `: ${fault.reason}.`]),
       last !== null && paragraph(`Its data reach up to transaction ${transactionWords(last)}. ${ofManifest}`),

@@ -137,9 +137,9 @@ function lossSentences({ from }: Plan, { source, disks, leaders, gone }: Recover
   ).length;
   if (voters >= quorumOf(from.length))
     return [
-      `${voters} of ${countWords(from.length, 'member')} have whole disks, which is a quorum. The newest of them has every acknowledged write, unless disks have lost their last transactions without a trace.`,
+      `${voters} of ${countWords(from.length, 'member')} have intact disks, which is a quorum. The newest of them has every acknowledged write, unless disks have lost their last transactions without a trace.`,
     ];
-  const lost = gone.length > 0 ? formatList(gone) : 'The members without a whole disk';
+  const lost = gone.length > 0 ? formatList(gone) : 'The members without an intact disk';
   return [
     `${lost} can have acknowledged later writes. Those are lost, and nobody can tell how many there were.`,
   ];

@@ -130,8 +130,8 @@ function isDisputed({ tasks, failure }: ReportBody): boolean {
 /** What was verified before the start of the servers, and what was compared after it. */
 function checkedWords(report: ReportBody, { integrity }: Recovery['source']): string {
   const before = {
-    whole: 'The source was read to its end, and is whole.',
-    damaged: 'The source is not whole, and you have accepted that.',
+    whole: 'The source was read to its end, and is intact.',
+    damaged: 'The source is not intact, and you have accepted that.',
     unread: 'Only the last record of the source was read.',
   }[integrity?.kind ?? 'unread'];
   if (isDisputed(report)) return `${before} After the start, the comparison of the data has failed.`;

@@ -25,7 +25,7 @@ export function damageSentences({ source, disks }: Pick<Recovery, 'source' | 'di
   const ofSource =
     integrity?.kind === 'damaged'
       ? [
-          `The source, ${recoverySourceWords(source)}, is not whole: ${integrity.damage.reason}.${givenUpWords(last.zxid, integrity.damage.newest)}`,
+          `The source, ${recoverySourceWords(source)}, is not intact: ${integrity.damage.reason}.${givenUpWords(last.zxid, integrity.damage.newest)}`,
         ]
       : [];
   const alone =

@@ -5,7 +5,7 @@ import { offer, type OfferedCommand } from '../../engine/contract/next-command.j
 import { isRollback, type RunState } from '../../engine/journal/run-state.js';
 import { addressesIn, idOf } from '../../model/ensemble.js';
 
-/** The commands that make the ensemble whole, and then reach the target of the plan. Empty if nothing is missing. */
+/** The commands that make the ensemble complete, and then reach the target of the plan. Empty if nothing is missing. */
 export function repairsAfter(state: RunState): readonly OfferedCommand[] {
   const { lost, plan, observers, missedTarget, clusterFile } = state;
   const members = lost.filter(({ address }) => idOf(plan.to, address) !== undefined);

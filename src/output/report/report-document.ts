@@ -124,7 +124,7 @@ function aboutRun({ run, by, startedAt, zookeeper, program, commit }: RunReport)
 /** It comes last, where a terminal shows it when the run ends. */
 function repairSection({ status, lost }: RunReport): readonly Section[] {
   const commands = status === 'finished' ? (lost?.commands ?? []) : [];
-  return section(span('warn', 'Make the ensemble whole'), ...commandBlocks(commands));
+  return section(span('warn', 'Make the ensemble complete'), ...commandBlocks(commands));
 }
 
 /** What to correct, and the commands that help. HTML has buttons and colours for it. */

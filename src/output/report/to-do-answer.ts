@@ -51,7 +51,7 @@ export function toDoAnswer(report: RunReport): Answer {
   const { members = [], commands = [] } = report.lost ?? {};
   if (commands.length > 0)
     return {
-      text: 'Make the ensemble whole',
+      text: 'Make the ensemble complete',
       more: `The run has gone on without ${formatList(members.map(({ address }) => address))}. The commands are at the end of this report. ${usual.more}`,
       tone: 'warn',
     };

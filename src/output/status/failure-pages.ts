@@ -9,7 +9,7 @@ import {
   type FailureEntry,
 } from '../../engine/contract/failure.js';
 import { documentMarkdown } from '../text/document-markdown.js';
-import { type Section, list, numbered, paragraph, span } from '../text/document.js';
+import { type Document, type Section, list, numbered, paragraph, span, table } from '../text/document.js';
 import { responsibleWords } from './failure-text.js';
 import { failureCatalogue } from '../../engine/failures/catalogue.js';
 import { checkPage } from '../../engine/failures/check-pages.js';
@@ -30,6 +30,32 @@ export const explanationSchema = failureEntrySchema.extend({
 
 export function explanationOf(code: ExplainedCode): z.infer<typeof explanationSchema> {
   return { schema: 'succession.explanation/1', code, ...entryOf(code) };
+}
+
+/** `succession.explanations/1`: what `explain` prints without a code. */
+export const explanationsSchema = z.object({
+  schema: z.literal('succession.explanations/1'),
+  explanations: z.array(explanationSchema),
+});
+
+export function allExplanations(): z.infer<typeof explanationsSchema> {
+  return { schema: 'succession.explanations/1', explanations: explainedCodes.map(explanationOf) };
+}
+
+/** Each code with its meaning. */
+export function codesDocument(): Document {
+  return {
+    blocks: [paragraph('`succession explain CODE` gives the cause, the evidence and the remedy.')],
+    sections: [
+      codesSection('Why a run stops', failureCodes),
+      codesSection('Checks of the members', checkCodes),
+    ],
+  };
+}
+
+function codesSection(title: string, codes: readonly ExplainedCode[]): Section {
+  const rows = codes.map((code) => [span('code', code), entryOf(code).meaning]);
+  return { title, blocks: [table(['code', 'meaning'], rows)] };
 }
 
 /** One entry, as `explain` prints it. */

@@ -1,4 +1,4 @@
-// The commands that lead from what `status` has found to a whole ensemble.
+// The commands that lead from what `status` has found to a complete ensemble.
 
 import { advise, type TroubledRun } from '../../engine/contract/advise.js';
 import type { LostMember } from '../../engine/contract/lost-member.js';
@@ -13,7 +13,7 @@ import { hasRunProcess, type OpenRun, openRunCommands } from './open-run.js';
 import { canJoinLists, targetCommands, resizeCommands } from './server-lists.js';
 import type { ClusterStatus, MemberStatus } from './status-schema.js';
 
-/** Empty for a whole ensemble. A defect of a member that serves has its remedy among the findings. */
+/** Empty for a complete ensemble. A defect of a member that serves has its remedy among the findings. */
 export function commandsAfterStatus(
   status: ClusterStatus,
   platform: string,

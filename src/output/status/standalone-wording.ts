@@ -1,4 +1,4 @@
-// The way on for a standalone server that someone has begun to turn into an ensemble by hand.
+// The next step for a standalone server that someone has begun to turn into an ensemble by hand.
 
 import { rebuildOf, spell } from '../../engine/contract/next-command.js';
 import { formatList } from '../../model/wording.js';

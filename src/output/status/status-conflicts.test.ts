@@ -154,7 +154,7 @@ test('a wildcard in the line of its own id stands for the member itself', () => 
   expect(statusOf({ [a]: own, [b]: follower, [c]: leader }).conflicts).toEqual([]);
 });
 
-test('a standalone server that the cluster file lists with others gets a safe way on', () => {
+test('a standalone server that the cluster file lists with others gets a safe next step', () => {
   const empty = { mode: null, port: 'refused' } as const;
   const textOf = (run: string | null) =>
     documentText(

@@ -82,7 +82,7 @@ export const statusSchema = z.object({
     )
     .readonly()
     .optional(),
-  /** Commands that lead to a whole ensemble. `NEW_HOST` stands for a host that the operator chooses. Absent: none. */
+  /** Commands that lead to a complete ensemble. `NEW_HOST` stands for a host that the operator chooses. Absent: none. */
   next: z.array(offeredCommandSchema).readonly().optional(),
   /** The run that holds the lock of the cluster. */
   run: z.string().nullable(),

@@ -43,7 +43,7 @@ test.each([
     'zk2',
   ],
   [
-    'a whole disk before a damaged one',
+    'an intact disk before a damaged one',
     [damaged('zk1', 9, '0x200000009'), disk('zk2', 1, '0x100000009')],
     'zk2',
   ],

@@ -52,7 +52,7 @@ export function dataSizeWords(bytes: number): string {
 export function diskLine(disk: Disk): string {
   switch (disk.kind) {
     case 'data':
-      return `${disk.host}: epoch ${disk.epoch}, whole up to its last transaction ${transactionWords(disk.last)}, ${dataSizeWords(disk.bytes)}`;
+      return `${disk.host}: epoch ${disk.epoch}, intact up to its last transaction ${transactionWords(disk.last)}, ${dataSizeWords(disk.bytes)}`;
     case 'damaged':
       return `${disk.host}: epoch ${disk.epoch}, damaged: ${disk.damage.reason}. It is usable up to ${transactionWords(disk.last)}, ${dataSizeWords(disk.bytes)}`;
     case 'empty':

@@ -20,7 +20,7 @@ export const lastTransactionSchema = z.object({
 });
 export type LastTransaction = Readonly<z.infer<typeof lastTransactionSchema>>;
 
-/** Why a set of snapshots and logs is not whole. */
+/** Why a set of snapshots and logs is not intact. */
 export const damageSchema = z.object({
   /**
    * - `gap`: a log is broken, or transactions are missing before later ones.

@@ -197,7 +197,7 @@ test('before and after each step, a quorum of the old and the new list is in syn
       }
       for (let turn = 0; turn <= planned.length; turn += 1) {
         const rest = schedule(stageState);
-        if (rest === null) throw new Error(`no way on after ${turn} steps`);
+        if (rest === null) throw new Error(`no next step after ${turn} steps`);
         const [step] = rest;
         if (step === undefined) break;
         const next = take(now, step, to, from);

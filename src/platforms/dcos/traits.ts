@@ -63,7 +63,7 @@ export const dcosTraits: PlatformTraits = {
     reason:
       'Its masters have CockroachDB or etcd. These have quorums of their own, which need their own recovery.',
     needs: 'It needs a machine at the address of each master, and a DC/OS without CockroachDB and etcd',
-    page: 'docs/how-to/lost-quorum-on-dcos.md',
+    page: '`succession help lost-quorum-on-dcos`',
   },
   // Exhibitor configures ZooKeeper and restarts it.
   capabilities: {

@@ -69,7 +69,7 @@ export async function chooseParts(member: RunningMember): Promise<ChosenParts> {
   const isNeeded = ({ file }: FilePart): boolean => content.needed.some((part) => part.file === file);
   const isChosen = ({ file, from }: FilePart): boolean =>
     [...snapshots, ...parts].some((part) => part.file === file && part.from <= from);
-  if (!content.needed.every(isChosen)) throw new DiskUnknownError(`its files are not whole: ${flaw}`);
+  if (!content.needed.every(isChosen)) throw new DiskUnknownError(`its files are not intact: ${flaw}`);
   const reachesBack = flaw === null ? 0n : (parts[0]?.scan.runs[0]?.first.zxid ?? 0n) - 1n;
   return {
     disk,
@@ -100,7 +100,7 @@ async function wholeContent(
   );
   if (content.kind === 'unknown') throw new DiskUnknownError(content.reason);
   if (content.damage !== null)
-    throw new DiskUnknownError(`its files are not whole: ${content.damage.reason}`);
+    throw new DiskUnknownError(`its files are not intact: ${content.damage.reason}`);
   if (content.disk.kind !== 'data' || content.snapshotReach >= committed)
     throw new DiskUnknownError(`it has a snapshot that is later than the ensemble's ${zxidText(committed)}`);
   // The logs lack what the member has got as a leader's snapshot, and at the end of an epoch their zxids do not show that.

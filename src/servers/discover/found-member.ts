@@ -81,7 +81,7 @@ export function memberOn(host: HostServers, named?: string): MemberReading {
     return noMember(
       asked,
       `it has ${host.servers.length} servers in containers with networks of their own`,
-      `${localRemedy}. To change the ensemble, start each server on a host of its own, as in docs/how-to/use-docker-compose.md`,
+      `${localRemedy}. To change the ensemble, start each server on a host of its own, as in \`succession help use-docker-compose\``,
     );
   const files = host.servers.map(({ configuration }) => configuration);
   return noMember(

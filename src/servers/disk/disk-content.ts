@@ -42,7 +42,7 @@ export interface DiskContent {
   readonly epochChanges: readonly EpochChange[];
   /** The last transaction of which the snapshot can have parts. */
   readonly snapshotReach: bigint;
-  /** Why the data are not whole, also of an unusable disk. */
+  /** Why the data are not intact, also of an unusable disk. */
   readonly damage: Damage | null;
   /** Damage that a server meets at its start, even if other files have the same transactions. */
   readonly brokenFiles: readonly string[];

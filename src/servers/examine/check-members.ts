@@ -39,7 +39,7 @@ import { joinLooks, type MemberState, unreadIn, type Look } from './two-looks.js
 
 /** What a platform gives to the checks. `Member` has what its own checks need too. */
 export interface MemberSource<Member extends CheckedMember> extends HistoryPorts {
-  /** Reads the host, and its log only if the server does not serve. A second look must read everything anew. */
+  /** Reads the host, and its log only if the server does not serve. A repeated check must read everything anew. */
   readonly readMember: (
     service: ServiceObservation,
     look: 'first' | 'second',
@@ -58,7 +58,7 @@ export interface CheckedMembers<Member> extends Pick<Examination, 'checks' | 've
   readonly answers: readonly MemberAnswers<Member>[];
 }
 
-/** Read-only, except that it opens and closes sessions. A defect gets a second look, and so does an unread member that serves. */
+/** Read-only, except that it opens and closes sessions. A defect gets a repeated check, and so does an unread member that serves. */
 export async function checkMembers<Member extends CheckedMember>(
   source: MemberSource<Member>,
   request: ExamRequest,

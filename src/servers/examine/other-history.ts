@@ -43,9 +43,9 @@ export type HistoryPorts = Omit<DiskSite, 'ownerOf'>;
 /** What the operator can do about writes that the leader lacks. */
 function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: OtherData): Remedy {
   if (!ports.canRecover && backup !== null)
-    return `if the served data are right, move such backups out of ${backupsFolder}. Otherwise read docs/how-to/lost-quorum-on-dcos.md`;
+    return `if the served data are right, move such backups out of ${backupsFolder}. Otherwise read \`succession help lost-quorum-on-dcos\``;
   if (!ports.canRecover)
-    return `do not restart or wipe ${host}, and read docs/how-to/lost-quorum-on-dcos.md. If the served data are right, let \`apply\` go on with --give-up-disk ${host}`;
+    return `do not restart or wipe ${host}, and read \`succession help lost-quorum-on-dcos\`. If the served data are right, let \`apply\` go on with --give-up-disk ${host}`;
   const commands =
     backup === null
       ? [

@@ -20,7 +20,7 @@ export function checkClientPort({ address, service }: AnsweringHost): readonly H
     hostFault(
       address,
       seen,
-      'add the key `security` to the cluster file: see docs/how-to/secured-ensembles.md',
+      'add the key `security` to the cluster file: see `succession help secured-ensembles`',
     ),
   ];
 }

@@ -97,7 +97,10 @@ export function sourceAfterStop(agreed: RecoverySource, disks: readonly StoppedD
   const { host, last } = agreed;
   const facts = disks.find(({ disk }) => disk.host === host)?.facts;
   if (facts?.integrity?.kind === 'damaged' && agreed.integrity?.kind !== 'damaged')
-    return { kind: 'changed', message: `the disk of ${host} is not whole: ${facts.integrity.damage.reason}` };
+    return {
+      kind: 'changed',
+      message: `the disk of ${host} is not intact: ${facts.integrity.damage.reason}`,
+    };
   if (!facts || isLaterZxid(last.zxid, facts.last.zxid))
     return {
       kind: 'changed',

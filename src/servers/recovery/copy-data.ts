@@ -65,7 +65,7 @@ export async function copyData(
   const { needed } = opened.content;
   const facts = sourceFacts(opened.content);
   if (facts?.integrity?.kind === 'damaged' && source.integrity?.kind !== 'damaged') {
-    const reason = `${recoverySourceWords(source)} is not whole: ${facts.integrity.damage.reason}`;
+    const reason = `${recoverySourceWords(source)} is not intact: ${facts.integrity.damage.reason}`;
     return failed(reason, 'begin another recovery, which shows what each source holds');
   }
   // Another file under the same name can end with the same zxid.

@@ -92,7 +92,7 @@ function damagedSource(
   const { request } = search;
   const words = recoverySourceWords(source);
   const subject =
-    source.kind === 'best-disk' ? `no disk is whole. The best is ${words}, but` : `${words} is not whole:`;
+    source.kind === 'best-disk' ? `no disk is intact. The best is ${words}, but` : `${words} is not intact:`;
   const accept = {
     command: recoverCommandLine({ ...request, overrides: [...request.overrides, '--allow-damaged-source'] }),
     purpose: `keep the data up to ${transactionWords(source.last)}, and give up all later transactions${damage.newest === null ? '' : `, up to ${damage.newest}`}`,
@@ -213,7 +213,7 @@ function bestDisk(search: SourceSearch): Candidates | SourceRefused {
   ];
 }
 
-/** A survivor without logs, unless a quorum of whole disks has every acknowledged write anyway. */
+/** A survivor without logs, unless a quorum of intact disks has every acknowledged write anyway. */
 function withoutLogs({ members, survivors }: SourceSearch): AnsweringHost | undefined {
   const whole = survivors.filter(
     ({ address, content }) => content.disk.kind === 'data' && idOf(members, address) !== undefined,

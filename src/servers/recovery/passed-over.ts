@@ -1,6 +1,6 @@
 // Finds the transactions of the survivors and their backups that the source of a recovery lacks.
 //
-// Example: zk2 and zk3 were reverted to 0x100000067, and have begun epoch 2. zk1 has 0x100000260. The disk of zk2 is whole
+// Example: zk2 and zk3 were reverted to 0x100000067, and have begun epoch 2. zk1 has 0x100000260. The disk of zk2 is intact
 // and ranks first, but lacks 505 transactions.
 
 import { ownNode } from '../../clients/zookeeper/access.js';

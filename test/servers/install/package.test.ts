@@ -11,11 +11,12 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import * as z from 'zod';
 import { copyCheckout } from '../../support/checkout-copy.js';
 import { userEnvironment } from '../../support/user-shell.js';
+import { readTopics } from '../../../src/cli/manual/pages.js';
 
 const root = join(import.meta.dirname, '../../..');
 const limitMs = 240_000;
@@ -67,7 +68,7 @@ test('a package without dist/ says so', () => {
 test('has the program, its documents and examples; no tests or tools', () => {
   const paths = packed.files.map(({ path }) => path);
   const expected =
-    /^(?:bin\/succession|dist\/[\w-]+\.(?:js|css)|dist\/(?:licenses\.txt|sbom\.cdx\.json)|dist\/types\/.+\.d\.ts|dist\/web\/.+|src\/.+\.(?:sh|java)|(?:examples|man|schemas)\/[^/]+|[A-Z]+(?:\.md)?|package\.json)$/;
+    /^(?:bin\/succession|dist\/[\w-]+\.(?:js|css)|dist\/(?:licenses\.txt|sbom\.cdx\.json)|dist\/types\/.+\.d\.ts|dist\/web\/.+|docs\/(?!internals\/).+\.(?:md|html|png)|src\/.+\.(?:sh|java)|(?:examples|man|schemas)\/[^/]+|[A-Z]+(?:\.md)?|package\.json)$/;
   expect(paths.filter((path) => !expected.test(path) || path.includes('.test.'))).toEqual([]);
   expect(paths).toEqual(
     expect.arrayContaining([
@@ -77,6 +78,12 @@ test('has the program, its documents and examples; no tests or tools', () => {
       'src/remote/shell/detached-run.sh',
     ]),
   );
+});
+
+test('has each page of the manual, and shows it', () => {
+  const pages = readTopics().map(({ file }) => relative(root, file));
+  expect(packed.files.map(({ path }) => path)).toEqual(expect.arrayContaining(pages));
+  expect(succession('help', 'lost-quorum-on-dcos')).toContain('succession recover');
 });
 
 test('plans, and proves in threads', () => {

@@ -45,7 +45,7 @@ async function type(command: string | undefined, ...consent: readonly string[]):
 }
 
 test(
-  'a member with a damaged log: the failed restart, status, runs and apply print the same way on',
+  'a member with a damaged log: the failed restart, status, runs and apply print the same next step',
   sweep,
   async () => {
     const broken = (await status()).members.find(({ mode }) => mode === 'follower')?.address ?? '';

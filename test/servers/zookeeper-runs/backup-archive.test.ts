@@ -137,7 +137,7 @@ test('a pipe, Ctrl-C, damaged followers, a new member, and a lost quorum', async
     );
   const ofLeader = await lab.backUp();
   expect(ofLeader.saved.member).toBe(leader);
-  expect(ofLeader.said).toContain(`No backup from ${second}: its files are not whole`);
+  expect(ofLeader.said).toContain(`No backup from ${second}: its files are not intact`);
 
   await lab.emptyDisks(first);
   await lab.start(first);

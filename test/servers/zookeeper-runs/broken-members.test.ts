@@ -1,4 +1,4 @@
-// Real servers that run but do not serve, changes that were left half done, and the ways on from there.
+// Real servers that run but do not serve, changes that were left half done, and the next steps from there.
 // @module-tag long
 
 import { readFile, writeFile } from 'node:fs/promises';

@@ -105,7 +105,7 @@ test('an intact disk wins against one with a hole, a damaged source needs a cons
     disks: [{ kind: 'damaged' }, { kind: 'data' }, { kind: 'empty' }],
   });
   expect(await lab.refused('--from-disk', 'zk1')).toMatch(
-    /zk1 is not whole: log\.100000001 is broken.*the transactions 0x1\w+ to 0x1\w+ are missing.*--allow-damaged-source/,
+    /zk1 is not intact: log\.100000001 is broken.*the transactions 0x1\w+ to 0x1\w+ are missing.*--allow-damaged-source/,
   );
 
   const first = await lab.recover();
@@ -119,7 +119,7 @@ test('an intact disk wins against one with a hole, a damaged source needs a cons
   expect((await run(lab.home, 'show', first.run)).out).toContain(`rm -r ${kept}`);
 
   const back = ['--from-backup', first.run, '--from-disk', 'zk1'];
-  expect(await lab.refused(...back)).toContain('is not whole');
+  expect(await lab.refused(...back)).toContain('is not intact');
   const { recovery } = await lab.recover(...back, '--allow-damaged-source');
   const count = (await lab.namesOn('zk2', '/before')).length;
   const last = await lab.on(
@@ -253,7 +253,7 @@ test.skipIf(process.getuid?.() !== 0)(
     rmSync(lab.snapshotsOf('zk2'), { recursive: true });
     symlinkSync(small, lab.snapshotsOf('zk2'));
     expect(await lab.refused('--dry-run')).toMatch(
-      /zk2: \S+version-2 has .* free.*disk of zk1: epoch 1, whole/,
+      /zk2: \S+version-2 has .* free.*disk of zk1: epoch 1, intact/,
     );
   },
 );

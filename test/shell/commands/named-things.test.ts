@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import { buildProgram } from '../../../src/cli/program.js';
 import { processTerminal } from '../../../src/cli/terminal/terminal.js';
 import { explainedCodes } from '../../../src/output/status/failure-pages.js';
+import { readSections, readTopics } from '../../../src/cli/manual/pages.js';
 
 const root = join(import.meta.dirname, '../../..');
 const program = await buildProgram(processTerminal(), () => undefined, null);
@@ -30,6 +31,8 @@ const foreignScripts = {
 
 /** Options of `dcos_node_upgrade.sh`, `cockroach` and `docker run` that sentences name. */
 const foreignOptions = ['--skip-checks', '--secure', '--rm'];
+
+const searchExample = 'help split brain';
 
 /** All texts of a source file. A value within a text is `…`. */
 function textsIn(file: string): readonly string[] {
@@ -57,7 +60,12 @@ function* unknownWords(line: string): Iterable<string> {
     yield name;
     return;
   }
-  const [first = ''] = words;
+  const [first = '', second] = words;
+  if (name === 'help' && /^[a-z]/.test(first) && line !== searchExample) {
+    const topic = readTopics().find((one) => one.name === first);
+    if (topic === undefined) yield first;
+    else if (second && !readSections(topic.file).some(({ anchor }) => anchor === second)) yield second;
+  }
   const part = command.commands.find((one) => one.name() === first);
   if (/^[a-z][a-z-]+$/.test(first)) {
     if (name === 'lab' && part === undefined) yield first;
@@ -87,7 +95,9 @@ function* unknownNames(text: string): Iterable<string> {
     if (!ignorable?.includes(check)) yield `--ignore ${check}`;
   for (const script of matches(text, /\b((?:dcos|zk|zookeeper)[\w.-]*\.sh)\b/g))
     if (!Object.values(foreignScripts).flat().includes(script)) yield script;
-  for (const page of matches(text, /\b((?:docs|examples|schemas)\/[\w/-]+\.\w+)/g))
+  // An operator does not know where the manual is installed, so a message names `succession help TOPIC`.
+  yield* matches(text, /\b(docs\/[\w/-]+\.md)/g);
+  for (const page of matches(text, /\b((?:examples|schemas)\/[\w/-]+\.\w+)/g))
     if (!existsSync(join(root, page))) yield page;
   for (const script of matches(text, /npm run ([\w:-]+)/g))
     if (!(script in scripts)) yield `npm run ${script}`;
@@ -114,7 +124,10 @@ test.each([
   'See `succession explain three-leaders`.',
   'Add --allow-everything.',
   'Resume with --ignore agents.',
-  'See docs/how-to/nothing.md.',
+  'See docs/how-to/install.md.',
+  'See examples/nothing.yaml.',
+  'See `succession help nothing`.',
+  'See `succession help install nothing`.',
   'Type npm run nothing.',
 ])('a wrong name is found: %s', (text) => {
   expect([...unknownNames(text)]).toHaveLength(1);

@@ -78,7 +78,7 @@ export async function recoveredMasterProblems(
         hostFault(
           address,
           `has a database in ${folder}, which no recovery covers`,
-          'correct `dcos` in the cluster file, and read docs/how-to/lost-quorum-on-dcos.md',
+          'correct `dcos` in the cluster file, and read `succession help lost-quorum-on-dcos`',
         ),
       ),
     ),

@@ -139,7 +139,7 @@ function damagedLogs(request: RecoveryRequest, fates: readonly MesosLogFate[]): 
   );
   return {
     ...aboutMesos(
-      `no master has a whole replica of ${titles}`,
+      `no master has an intact replica of ${titles}`,
       seen,
       'if you have a copy of /var/lib/dcos/mesos/master, put it on one master, and repeat the command',
     ),

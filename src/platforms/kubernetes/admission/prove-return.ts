@@ -173,7 +173,7 @@ function refusals(
 function nextPodRemedy({ cause }: ApiFailure): string {
   return cause === 'no-answer'
     ? noAnswerRemedy
-    : 'change that rule, or upgrade the chart with OnDelete so that its pods meet it. If the rule judges only your account, see "Rights" in docs/how-to/kubernetes.md';
+    : 'change that rule, or upgrade the chart with OnDelete so that its pods meet it. If the rule judges only your account, see `succession help kubernetes rights`';
 }
 
 function untriedHints(trials: readonly Trial[]): readonly HostProblem[] {

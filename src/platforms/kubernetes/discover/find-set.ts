@@ -95,7 +95,8 @@ function notingMisses(exec: Transport) {
 function apiRemedy({ kubernetes: place }: SetFile, { cause }: ApiFailure): string {
   if (cause === 'not-found')
     return `Check the name and the namespace: ${kubectlLine(place, 'get', 'statefulsets')}`;
-  if (cause === 'forbidden') return 'Log in, or ask for the Role that docs/how-to/kubernetes.md lists.';
+  if (cause === 'forbidden')
+    return 'Log in, or ask for the Role that `succession help kubernetes rights` lists.';
   return `Make this command work, or raise commandTimeout in the cluster file if it is only slow: ${kubectlLine(place, 'get', 'statefulset', place.statefulSet)}`;
 }
 

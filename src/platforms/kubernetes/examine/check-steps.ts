@@ -177,7 +177,7 @@ export async function checkRebuild(
       hostFault(
         address,
         `your account may not ${formatList(denied)}`,
-        'ask for the rights of a rebuild in docs/how-to/kubernetes.md',
+        'ask for the rights of a rebuild in `succession help kubernetes rights`',
       ),
     ];
   const fault = secondPodFault(cluster, view.set, pod);

@@ -75,7 +75,7 @@ function dataClaimsOf(cluster: SetCluster, pod: Pod): readonly string[] {
 }
 
 function remedyFor(place: SetPlace, claim: Claim | undefined, reader: Reader): string {
-  const page = 'docs/how-to/kubernetes.md#if-a-claim-was-deleted';
+  const page = '`succession help kubernetes if-a-claim-was-deleted`';
   const volume = claim?.spec.volumeName;
   if (claim === undefined || volume === undefined) return `Copy its data at once, as in ${page}`;
   return reader === 'run'

@@ -49,7 +49,7 @@ const unreadServers: SetRule = ({ found: { unread, isUnanswered, container } }) 
 
 /** The remedy for pods and server lists that do not fit. */
 export const sizeRemedy =
-  'if a run of --replicas is open, resume it. If it was abandoned, end it with --replicas and one of the two sizes. If the size was changed by hand and no pod has restarted since, undo that change in the chart. Otherwise read docs/how-to/kubernetes.md#without-the-run before you delete a pod';
+  'if a run of --replicas is open, resume it. If it was abandoned, end it with --replicas and one of the two sizes. If the size was changed by hand and no pod has restarted since, undo that change in the chart. Otherwise read `succession help kubernetes without-the-run` before you delete a pod';
 
 const otherSize: SetRule = (cluster, { set, pods }) => {
   const [voters, wanted] = [addressesIn(votingPods(cluster)), wantedPods(set)];

@@ -8,7 +8,7 @@ import type { HostObservation } from '../../../engine/contract/observation.js';
  * two lost the weights first, they would be a second quorum.
  */
 const remedy =
-  'remove the groups and weights as docs/how-to/kubernetes.md#remove-weights describes. The first pod can need them to start, and a plain rollout can give two leaders';
+  'remove the groups and weights as `succession help statefulsets remove-weights` describes. The first pod can need them to start, and a plain rollout can give two leaders';
 
 export function withWeightsRemedy<Observed extends HostObservation>(observed: Observed): Observed {
   const { groups, brokenAssumption } = observed;

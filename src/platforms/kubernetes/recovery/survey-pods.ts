@@ -47,7 +47,7 @@ export async function surveyPods(
       kind: 'bad-input',
       lines: [
         '--gone and --replace do not work on Kubernetes: the StatefulSet names its pods, and the chart has the server list.',
-        '  Leave them out: a pod with an empty claim gets the data. If a pod can’t start without its volume, read docs/how-to/kubernetes.md.',
+        '  Leave them out: a pod with an empty claim gets the data. If a pod can’t start without its volume, read `succession help kubernetes after-lost-volumes`.',
       ],
     };
   const answer = await set.hosts.view(set.signal, 0);

@@ -31,7 +31,7 @@ export function starterText(
   ].flat();
   return `# A ZooKeeper ensemble for Succession. \`${command}\` wrote this file.
 # Succession reads all other values from the running members, each time. A key that you add here has priority over them:
-# docs/reference/cluster-file.md lists all keys.
+# \`succession help cluster-file\` lists all keys.
 schema: succession.cluster/1
 name: ${JSON.stringify(name)}
 platform: zookeeper

@@ -38,7 +38,7 @@ export async function examineEnsemble(
     addresses.flatMap((address) => hostView(hosts.cluster, address) ?? []);
   const readings = new Map<Address, ReturnType<typeof observeHost>>();
   const { result, lost } = await watchAnswers(hosts, viewsOf([...members, ...added]), async (watched) => {
-    // Only the checks of a plan keep this reading: those of the members take a second look.
+    // Only the checks of a plan keep this reading: those of the members are repeated.
     const observeOnce = (address: Address): ReturnType<typeof observeHost> => {
       const reading = readings.get(address) ?? observeHost(plan === undefined ? hosts : watched, address);
       readings.set(address, reading);

@@ -136,7 +136,7 @@ async function leadOn(trial: Trial, way: (typeof ways)[number], mend: () => void
   return namesRollback ? trial.rollback() : resumed;
 }
 
-/** One trouble, one way on, and whether the run's process dies as well. */
+/** One trouble, one next step, and whether the run's process dies as well. */
 const situations = Object.entries(troubles).flatMap(([what, trouble]) =>
   ways.flatMap((way) => [true, false].map((dies) => ({ what, ...trouble, way, dies }))),
 );
@@ -180,7 +180,7 @@ describe('every stopped run can reach a complete ensemble', () => {
         const trial = await trials.of(plan, { settings });
         tries.push(triedBy(trial, await deadEnd(trial, records, situation)));
       }
-    judge(context, 'Faults: simulation, a way on from each record', tries);
+    judge(context, 'Faults: simulation, a next step from each record', tries);
   });
 });
 

@@ -48,7 +48,7 @@ function findingsOfWhole({ election, voters, faults }: MesosHealth, quorum: numb
         host: null,
         seen,
         remedy:
-          'bring the other Mesos masters back, and stop no further master. If their disks are lost, read what `succession recover` does in docs/how-to/lost-quorum-on-dcos.md',
+          'bring the other Mesos masters back, and stop no further master. If their disks are lost, read what `succession recover` does in `succession help lost-quorum-on-dcos`',
       },
     ];
   }

@@ -209,7 +209,7 @@ async function keepFiles(
     backupClause(obsolete, 'to make room, deleted the backup of') +
     backupClause(outdated, 'deleted the backup of');
   const damaged =
-    damage?.kind === 'gap' || damage?.kind === 'unreadable' ? `; it is not whole: ${damage.reason}` : '';
+    damage?.kind === 'gap' || damage?.kind === 'unreadable' ? `; it is not intact: ${damage.reason}` : '';
   const stdin = files.map(({ name }) => `${name}\n`).join('');
   const priority = givingWay(sizeOf(needed.map(({ file }) => file)));
   const script = hostScript(host, backupsLibrary, priority, copyDataFiles({ obsolete, outdated, run }));

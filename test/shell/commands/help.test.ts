@@ -1,0 +1,103 @@
+// `succession help` with the real manual, and `succession explain` without a code.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { expect, test } from 'vitest';
+import { main, processTerminal } from '../../../src/cli/main.js';
+import { readTopics } from '../../../src/cli/manual/pages.js';
+import { buildProgram } from '../../../src/cli/program.js';
+import { explainedCodes, explanationsSchema } from '../../../src/output/status/failure-pages.js';
+
+const docs = join(import.meta.dirname, '../../../docs');
+const topics = readTopics();
+
+async function typed(line: string, columns = 80) {
+  const end = { out: '', err: '' };
+  const status = await main(line.split(' '), {
+    ...processTerminal(),
+    env: { NO_COLOR: '1' },
+    size: () => ({ columns, rows: 24 }),
+    out: (text) => void (end.out += text),
+    err: (text) => void (end.err += text),
+  });
+  return { status, ...end };
+}
+
+test('lists each command and each page for users, and no two have one name', async () => {
+  const pages = readdirSync(docs, { recursive: true, encoding: 'utf8' }).filter((file) =>
+    /^(?!internals|examples|README).*\.md$/.test(file),
+  );
+  expect(topics.map(({ file }) => relative(docs, file))).toEqual(expect.arrayContaining(pages));
+  const program = await buildProgram(processTerminal(), () => undefined, []);
+  const names = [...program.commands.map((one) => one.name()), ...topics.map(({ name }) => name)];
+  expect(new Set(names).size).toBe(names.length);
+  const { status, out } = await typed('help');
+  expect(status).toBe(0);
+  expect(names.filter((name) => !out.includes(`\n  ${name} `))).toEqual([]);
+});
+
+test.for(topics)(
+  '$name has all words and code of its file, and its links are commands that work',
+  async ({ name, file }) => {
+    const { status, out } = await typed(`help ${name}`);
+    expect(status).toBe(0);
+    const source = readFileSync(file, 'utf8');
+    const shown = source.replaceAll(
+      /<!--.*?-->|^!\[.*|^\[.*\]:\s.*(?:\n .*)?|\]\(.*?\)|\]\[.*?\]|```\w+/gm,
+      ' ',
+    );
+    expect(shown.match(/[a-z]+/gi)?.filter((word) => !out.includes(word))).toEqual([]);
+    const code = [...source.matchAll(/^ *```\w*\n(.*?)^ *```$/gms)].flatMap(([, lines = '']) =>
+      lines.split('\n'),
+    );
+    expect(code.filter((line) => !out.includes(line.trim()))).toEqual([]);
+    for (const line of new Set(out.match(/(?<=\(succession )help [^)]*/g)))
+      expect((await typed(line)).out, line).toMatch(/^(?:.+\n){1,2}[=.-]+\n/);
+  },
+);
+
+test('a section comes with its subsections, and is found by a word or by the path of an old message', async () => {
+  const section = await typed('help install with-npm');
+  expect(section.out).toMatch(/^With npm\n[^]*\nOther ways\n/);
+  expect(section.out).not.toContain('Kerberos');
+  for (const line of ['help Install With npm', 'help install npm', 'help docs/how-to/install.md#with-npm'])
+    expect(await typed(line)).toEqual(section);
+});
+
+test('sentences and tables fit the window, and no command is broken', async () => {
+  const { out } = await typed('help install if-npm-complains', 60);
+  expect(out.split('\n').filter((line) => line.length > 60 || line.split('`').length % 2 === 0)).toEqual([]);
+  expect(out).toContain('you see: `EALLOWGIT`\n  do this: npm 12');
+});
+
+test.each([
+  ['disaster recovery', 'recover-a-lost-quorum'],
+  ['point in time', 'back-up-and-restore'],
+  ['deleted subtree', 'back-up-and-restore'],
+  ['split brain', 'something-is-broken'],
+  ['data loss', 'something-is-broken'],
+])('a search for %s finds %s', async (words, topic) => {
+  expect((await typed(`help ${words}`)).out).toContain(`succession help ${topic}`);
+});
+
+test.each([
+  ['help kubernets', 'Did you mean kubernetes?'],
+  ['help install nothing', 'succession help install update'],
+  ['help ???', '`succession help` lists'],
+])('%s is refused', async (line, hint) => {
+  const { status, out, err } = await typed(line);
+  expect({ status, out }).toEqual({ status: 2, out: '' });
+  expect(err).toContain(hint);
+});
+
+test.each(['apply', 'apply --details', 'lab'])('help %s is the help of that command', async (words) => {
+  expect(await typed(`help ${words}`)).toEqual(await typed(`${words} --help`));
+});
+
+test('explain without a code lists all codes', async () => {
+  const { status, out } = await typed('explain');
+  expect(status).toBe(0);
+  expect(explainedCodes.filter((code) => !out.includes(`\n  ${code} `))).toEqual([]);
+  const { explanations } = explanationsSchema.parse(JSON.parse((await typed('explain -o json')).out));
+  expect(explanations.map(({ code }) => code)).toEqual(explainedCodes);
+});
