@@ -1,7 +1,7 @@
 // The suites: set-up, then checks and tests. CONTRIBUTING.md says what each has, and vitest.config.ts has the tiers.
 
 import process from 'node:process';
-import { doubtAboutCommit, treeState } from './tested-commit.mjs';
+import { doubtAboutCommit, recordResult, treeState } from './tested-commit.mjs';
 import { interruption, moduleTagOf, newResults, runVitest, testFiles } from './run-vitest.mjs';
 import { setUp } from './setup.mjs';
 import { furtherChecks, lint, runChecks, types } from './static-checks.mjs';
@@ -82,6 +82,7 @@ const { text, hasFailed } = summaryOf([run], {
 });
 process.stdout.write(text);
 process.exitCode ??= hasFailed ? 1 : doubt === null ? 0 : 3;
+if (tree !== null && doubt === null) recordResult(tree.commit, { text, hasFailed: process.exitCode !== 0 });
 
 /** @param {string} message */
 function say(message) {

@@ -1,8 +1,8 @@
-// Whether the result of `npm run test:all` is that of a commit.
+// Whether the result of `npm run test:all` is that of a commit, and which commits have passed.
 
 import { execFileSync } from 'node:child_process';
-import { lstatSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, lstatSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { root } from './checkout.mjs';
 
 /** @typedef {{ commit: string, uncommitted: readonly string[], lastWriteMs: number }} TreeState */
@@ -31,4 +31,28 @@ export function doubtAboutCommit(before, after) {
   return before.commit === after.commit && before.lastWriteMs === after.lastWriteMs
     ? null
     : 'This is no result of a commit: the files have changed during the tests.';
+}
+
+/**
+ * Keeps the summary of a pass, for `npm run release`. A later failure on the same commit takes the pass back.
+ *
+ * @param {string} commit
+ * @param {{ text: string, hasFailed: boolean }} summary
+ * @param {string} folder
+ */
+export function recordResult(commit, { text, hasFailed }, folder = root) {
+  const file = passFile(commit, folder);
+  mkdirSync(dirname(file), { recursive: true });
+  if (hasFailed) rmSync(file, { force: true });
+  else writeFileSync(file, text);
+}
+
+/** @param {string} commit */
+export function hasPassed(commit) {
+  return existsSync(passFile(commit, root));
+}
+
+/** @param {string} commit @param {string} folder */
+function passFile(commit, folder) {
+  return join(folder, '.test-results', `passed-${commit}.txt`);
 }

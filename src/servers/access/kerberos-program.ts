@@ -29,6 +29,10 @@ const folder = fileURLToPath(import.meta.url).replace(/\/dist\/(?:builds\/\w+\/)
 /** A checkout needs its tools to build itself. */
 const omit = existsSync(`${folder}scripts`) ? '' : ' --omit=dev';
 const installCommand = `cd ${quote(folder)} && npm install --no-save --save-peer${omit} kerberos`;
+/** The archive for Linux has Node, but no npm. */
+const installRemedy = existsSync(`${folder}node/node`)
+  ? 'The archive lacks it: see `succession help install kerberos`.'
+  : `Install it: ${installCommand}`;
 
 const contexts = new Map<number, KerberosContext>();
 
@@ -60,7 +64,7 @@ async function answer(question: KerberosQuestion): Promise<KerberosAnswer> {
       return {
         id,
         reason: 'Kerberos needs the npm package `kerberos`',
-        remedy: `Install it: ${installCommand}`,
+        remedy: installRemedy,
       };
     // A general reason comes first, then the exact one.
     return { id, reason: reason.replace(/^[^:]*: /, '') };
