@@ -27,6 +27,8 @@ test('messages name every command as this shell finds it', async () => {
     expect(callable('`succession resume RUN`, or ./bin/succession show. A bug in succession.')).toBe(
       '`./bin/succession resume RUN`, or ./bin/succession show. A bug in succession.',
     );
+    process.argv[1] = '/opt/my tools/succession';
+    expect(callable('succession resume')).toBe("'/opt/my tools/succession' resume");
   } finally {
     process.argv.splice(1, 1, script ?? '');
   }

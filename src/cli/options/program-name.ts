@@ -36,7 +36,7 @@ export function callable(text: string, home?: string): string {
   const option = home === undefined ? '' : `--home ${shellWord(home)} `;
   // The next command after a plan repeats the operator's own options.
   const hasHome = (at: number): boolean => /^.* --home /.test(text.slice(at));
-  return text.replace(command, (_, at: number) => `${programName()} ${hasHome(at) ? '' : option}`);
+  return text.replace(command, (_, at: number) => `${shellWord(programName())} ${hasHome(at) ? '' : option}`);
 }
 
 function realPath(path: string): string | null {

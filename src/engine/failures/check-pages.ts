@@ -243,7 +243,10 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     cause:
       '3.4.7 (ZOOKEEPER-2347), 3.4.11 (ZOOKEEPER-2960), 3.6.0 (ZOOKEEPER-3758) or 3.9.3 (ZOOKEEPER-4925).',
     evidence: 'The version that the server reports.',
-    remedy: ['Upgrade with `succession apply --upgrade-to`.'],
+    remedy: [
+      'Run `succession backup FILE` before any change: the proof of a plan does not cover this fault.',
+      'Upgrade with `succession apply --upgrade-to`. On Kubernetes, see `succession help kubernetes change-a-setting-or-upgrade-zookeeper`.',
+    ],
   },
   'certificate-ends': {
     meaning: 'A certificate in a key store ends within 30 days.',

@@ -57,3 +57,10 @@ test.each<[keyof typeof plans, Record<string, CheckCode>, readonly string[]]>([
   const faults = problemsOf(plans[name], findings).filter(({ kind }) => kind !== 'hint');
   expect(faults.map(({ host }) => host)).toEqual(blocking);
 });
+
+test('a plan spells out the fault of a bad release, once for all members', () => {
+  const findings = [zk1, zk2].map((host) => memberFinding('bad-release', host, 'can lose writes', 'upgrade'));
+  const problems = problemsOf(plans['rebuild zk1'], findings);
+  expect(problems).toMatchObject([{ kind: 'hint' }]);
+  expect(JSON.stringify(problems)).toMatch(/can lose writes.*upgrade/);
+});

@@ -312,8 +312,8 @@ function uncheckedHints(findings: readonly MemberFinding[]): readonly HostProble
   );
 }
 
-/** This advice is about what a change does, so a plan shows its text. */
-const aboutChanges: readonly CheckCode[] = ['other-owner', 'options-changed'];
+/** This advice is about what a change does or risks, so a plan shows its text. */
+const aboutChanges: readonly CheckCode[] = ['other-owner', 'options-changed', 'bad-release'];
 
 /** One hint for all hosts with the same finding. */
 function changeHints(findings: readonly MemberFinding[]): readonly HostProblem[] {
@@ -321,7 +321,7 @@ function changeHints(findings: readonly MemberFinding[]): readonly HostProblem[]
   return [...new Map(shown.map((finding) => [finding.seen, finding])).values()].map(
     ({ code, seen, remedy }) => {
       const hosts = shown.flatMap((finding) => (finding.seen === seen ? (finding.host ?? []) : []));
-      const instruction = code === 'other-owner' ? remedy : 'check that you want this';
+      const instruction = code === 'options-changed' ? 'check that you want this' : remedy;
       return hostHint(`On ${formatList(hosts)},`, seen, instruction);
     },
   );

@@ -142,7 +142,7 @@ export function avoidableElectionFindings(
       rule: 'avoidable-election',
       severity: 'info',
       subject: formatList(leaving),
-      message: `A follower needs no election ${ways.join(', or ')}.`,
+      message: `${old === leader ? 'The leader needs only one' : 'A follower needs no'} election ${ways.join(', or ')}.`,
       remedy:
         'With --move, the new machine takes the name or address of the member. Reconfiguration costs one election, once.',
     },

@@ -46,7 +46,7 @@ export async function findDeletion(disk: DiskFiles, path: string): Promise<CutPl
     const gaps = starts.length > 1 ? ', but its logs have gaps' : '';
     return {
       kind: 'miss',
-      reason: `no transaction ${since} deletes ${path} or a znode below it${gaps}. If the client has a chroot, put that before the path`,
+      reason: `no transaction ${since} deletes ${path} or a znode below it${gaps}. Check the spelling. If the client has a chroot, put that before the path`,
     };
   }
   const { first, last } = deletion;
