@@ -25,6 +25,7 @@ export const buildPackages = [
   'linkify-it',
   'markdown-it',
   'mdurl',
+  'minisearch',
   'ms',
   'preact',
   'punycode.js',

@@ -30,7 +30,7 @@ export function explainCommand(program: Program): Command {
         throw badInput(
           `There is no failure code '${text}'.${didYouMean(text, explainedCodes)}`,
           '  The findings of `plan` are explained in `succession help findings`.',
-          `  The codes are: ${explainedCodes.join(', ')}.`,
+          '  `succession explain` lists the codes, and `succession help WORDS` searches the manual.',
         );
       return printResult(context, explanationOf(code), viewsOf(explanationDocument(code)));
     });

@@ -5,14 +5,7 @@ import { didYouMean } from '../../operations/suggestions.js';
 import { textColumns, wrapped } from '../../output/text/wrapped.js';
 import { searchSections, sectionsNamed } from '../manual/find-sections.js';
 import { type PageLayout, pageText } from '../manual/page-text.js';
-import {
-  linkTarget,
-  type PageSection,
-  readSections,
-  readTopics,
-  type Topic,
-  topicCommand,
-} from '../manual/pages.js';
+import { linkTarget, readSections, readTopics, type Topic, topicCommand } from '../manual/pages.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import type { Program } from '../terminal/terminal.js';
 
@@ -28,68 +21,70 @@ export function helpCommand(program: Program): Command {
     .example('Read a page', 'succession help something-is-broken | less')
     .example('Read one section', 'succession help install update')
     .example('Search', 'succession help split brain')
-    .action((first: string | undefined, words: readonly string[], _options: object, command: Command) => {
+    .action((_topic: unknown, _words: unknown, _options: object, command: Command) => {
       const root = command.parent ?? command;
-      const asked = root.commands.find((one) => one.name() === first);
-      if (words.includes('--details')) asked?.setOptionValue('details', true);
-      if (asked !== undefined) return asked.outputHelp();
       const { terminal, resultPalette: palette } = program.context(command);
       // Also for a pipe, which mostly leads to a pager in this window.
       const window = { palette, columns: Math.min(textColumns, terminal.size().columns) };
-      if (first !== undefined && first !== '--details')
-        return terminal.out(manualText(first, words, root, window), 'person');
-      root.outputHelp();
-      return terminal.out(topicsText(readTopics(), window), 'person');
+      const words = command.args.filter((word) => word !== '--details');
+      const asked = commandNamed(root, words);
+      if (asked === undefined) return terminal.out(manualText(words, root, window), 'person');
+      if (command.args.includes('--details')) asked.setOptionValue('details', true);
+      asked.outputHelp();
+      return terminal.out(
+        asked === root ? topicsText(readTopics(), window) : `\n${resultsText(search(words), 3)}`,
+        'person',
+      );
     });
 }
 
-function manualText(first: string, words: readonly string[], root: Command, window: Window): string {
+/** The command that these words name, such as `lab up`. An option may follow it, but no other word. */
+function commandNamed(parent: Command, [word, ...rest]: readonly string[]): Command | undefined {
+  if (word === undefined || (word.startsWith('-') && parent.parent !== null)) return parent;
+  const child = parent.commands.find((one) => one.name() === word);
+  return child && commandNamed(child, rest);
+}
+
+function manualText(words: readonly string[], root: Command, window: Window): string {
   const topics = readTopics();
+  const [first = '', ...rest] = words;
   // The files of earlier releases name a page by its path, such as docs/how-to/kubernetes.md#remove-weights.
-  const [name, ...anchor] = first
+  const [name = '', ...anchor] = first
     .toLowerCase()
     .replace(/^(?:.*\/)?([\w-]+)\.md\b/, '$1')
     .split('#');
+  const heading = [...anchor, ...rest];
   const topic = topics.find((one) => one.name === name);
-  if (topic === undefined) return searchText(topics, [first, ...words].join(' '), root);
-  const targetOf = (href: string): string => linkTarget(topics, topic, href);
-  return pageText(askedSections(topic, [...anchor, ...words]), { ...window, targetOf });
-}
-
-function askedSections(topic: Topic, words: readonly string[]): readonly PageSection[] {
-  const all = readSections(topic.file);
-  const asked = words.length === 0 ? all : sectionsNamed(all, words);
-  if (asked.length > 0) return asked;
+  const page = topic === undefined ? [] : readSections(topic.file);
+  const sections = heading.length === 0 ? page : sectionsNamed(page, heading);
+  if (topic !== undefined && sections.length > 0)
+    return pageText(sections, { ...window, targetOf: (href) => linkTarget(topics, topic, href) });
+  const found = search([name, ...heading]);
+  if (found.length > 0) return `${resultsText(found, 12)}In trouble: succession help something-is-broken\n`;
+  const names = [...root.commands.map((one) => one.name()), ...topics.map((one) => one.name)];
   throw badInput(
-    `The page ${topic.name} has no section '${visible(words.join(' '))}'. Choose one of these:`,
-    ...all.map((section) => `  ${sectionCommand(topic, section)}`),
+    `The manual has nothing about '${visible(words.join(' '))}'.${didYouMean(name, names)}`,
+    '  `succession help` lists commands and pages. In trouble, read `succession help something-is-broken`.',
   );
 }
 
-function sectionCommand(topic: Topic, { level, anchor }: PageSection): string {
-  return topicCommand(topic, level === 1 ? '' : anchor);
+/** The commands that show the places with these words, the best first. */
+function search(words: readonly string[]): readonly string[] {
+  const all = readTopics().flatMap((topic) =>
+    readSections(topic.file).map((section) => ({ topic, section })),
+  );
+  const found = searchSections(all, words.join(' '));
+  return [
+    ...new Set(
+      found.map(({ topic, section }) => topicCommand(topic, section.level === 1 ? '' : section.anchor)),
+    ),
+  ];
 }
 
-/** They fit a screen. */
-const maxResults = 20;
-
-function searchText(topics: readonly Topic[], query: string, root: Command): string {
-  const all = topics.flatMap((topic) => readSections(topic.file).map((section) => ({ topic, section })));
-  const found = searchSections(all, query);
-  const names = [...root.commands.map((one) => one.name()), ...topics.map(({ name }) => name)];
-  if (found.length === 0)
-    throw badInput(
-      `'${visible(query)}' is no command and no page, and the manual does not contain it.${didYouMean(query, names)}`,
-      '  `succession help` lists commands and pages.',
-    );
-  return [
-    `The manual has '${visible(query)}' in these places:`,
-    ...found.slice(0, maxResults).map(({ topic, section }) => `  ${sectionCommand(topic, section)}`),
-    ...(found.length > maxResults
-      ? [`  … and ${found.length - maxResults} more. Add a word to find fewer.`]
-      : []),
-    '',
-  ].join('\n');
+function resultsText(commands: readonly string[], most: number): string {
+  return ['The best matches in the manual:', ...commands.slice(0, most).map((line) => `  ${line}`), ''].join(
+    '\n',
+  );
 }
 
 function topicsText(topics: readonly Topic[], { palette, columns }: Window): string {

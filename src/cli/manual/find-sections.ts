@@ -1,5 +1,6 @@
 // Finds the sections of the manual that some words ask for.
 
+import MiniSearch from 'minisearch';
 import { nodeText } from './markdown-tree.js';
 import { anchorOf, type PageSection, type Topic } from './pages.js';
 
@@ -25,27 +26,28 @@ export interface TopicSection {
   readonly section: PageSection;
 }
 
-/**
- * The sections that contain all words, also as the beginning of longer ones. Those with more of the words in their heading
- * come first, then those with the words in a row. Equal ones keep their order.
- */
-export function searchSections(all: readonly TopicSection[], query: string): readonly TopicSection[] {
-  const phrase = searchable(query).trimEnd();
-  const words = phrase.match(/ \S+/g) ?? [];
-  return all
-    .flatMap((place) => {
-      const { topic, section } = place;
-      const heading = searchable(section.level === 1 ? `${section.title} ${topic.summary}` : section.title);
-      const text = searchable([heading, topic.name, ...section.blocks.map(nodeText)].join(' '));
-      if (words.length === 0 || !words.every((word) => text.includes(word))) return [];
-      const rank = 2 * words.filter((word) => heading.includes(word)).length + Number(text.includes(phrase));
-      return [{ place, rank }];
-    })
-    .toSorted((a, b) => b.rank - a.rank)
-    .map(({ place }) => place);
-}
+/** The words of a question that say nothing about its subject. */
+const fillers = new Set('a an and are do does how i in is it my of on or the to what why with'.split(' '));
 
-/** In lower case, with one blank before each word: "Point-in-time" and "point in time" are the same. */
-function searchable(text: string): string {
-  return ` ${text}`.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, ' ');
+/** The sections with some of the words, the best first. A longer word also counts with another ending or a typing error. */
+export function searchSections(all: readonly TopicSection[], query: string): readonly TopicSection[] {
+  const index = new MiniSearch({
+    fields: ['heading', 'page', 'text'],
+    processTerm: (term) => (fillers.has(term.toLowerCase()) ? null : term.toLowerCase()),
+  });
+  index.addAll(
+    all.map(({ topic, section }, id) => ({
+      id,
+      heading: section.level === 1 ? `${section.title} ${topic.summary}` : section.title,
+      page: topic.name,
+      text: section.blocks.map(nodeText).join(' '),
+    })),
+  );
+  const found = index.search(query, {
+    prefix: (term) => term.length > 3,
+    fuzzy: (term) => (term.length > 5 ? 1 : false),
+    // Someone who searches mostly wants a procedure.
+    boostDocument: (id) => (all[Number(id)]?.topic.file.includes('/how-to/') === true ? 2 : 1),
+  });
+  return found.flatMap(({ id }) => all[Number(id)] ?? []);
 }

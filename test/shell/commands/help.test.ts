@@ -76,13 +76,22 @@ test.each([
   ['deleted subtree', 'back-up-and-restore'],
   ['split brain', 'something-is-broken'],
   ['data loss', 'something-is-broken'],
-])('a search for %s finds %s', async (words, topic) => {
-  expect((await typed(`help ${words}`)).out).toContain(`succession help ${topic}`);
+  ['zookeeper is down', 'something-is-broken'],
+  ['no leader', 'something-is-broken'],
+  ['how do I restore a backup?', 'back-up-and-restore'],
+  ['accidentally deleted znode', 'back-up-and-restore undo-a-deletion'],
+  ['Unable to load database on disk', 'recover-a-dead-member'],
+  ['recover quorom', 'recover-a-lost-quorum'],
+  ['upgrade kubernetes', 'kubernetes change-a-setting-or-upgrade-zookeeper'],
+  ['docs/how-to/kubernetes.md#remove-weights', 'statefulsets remove-weights'],
+])('a search for %s has %s among its first three results', async (words, topic) => {
+  expect((await typed(`help ${words}`)).out.split('\n').slice(1, 4).join('\n')).toContain(
+    `succession help ${topic}`,
+  );
 });
 
 test.each([
-  ['help kubernets', 'Did you mean kubernetes?'],
-  ['help install nothing', 'succession help install update'],
+  ['help tutroial', 'Did you mean tutorial?'],
   ['help ???', '`succession help` lists'],
 ])('%s is refused', async (line, hint) => {
   const { status, out, err } = await typed(line);
@@ -90,9 +99,14 @@ test.each([
   expect(err).toContain(hint);
 });
 
-test.each(['apply', 'apply --details', 'lab'])('help %s is the help of that command', async (words) => {
-  expect(await typed(`help ${words}`)).toEqual(await typed(`${words} --help`));
-});
+test.each(['apply', 'apply --details', 'lab', 'lab up'])(
+  'help %s has the help of that command',
+  async (words) => {
+    const { status, out } = await typed(`help ${words}`);
+    expect(status).toBe(0);
+    expect(out).toContain((await typed(`${words} --help`)).out);
+  },
+);
 
 test('explain without a code lists all codes', async () => {
   const { status, out } = await typed('explain');
