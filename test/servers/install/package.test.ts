@@ -68,7 +68,7 @@ test('a package without dist/ says so', () => {
 test('has the program, its documents and examples; no tests or tools', () => {
   const paths = packed.files.map(({ path }) => path);
   const expected =
-    /^(?:bin\/succession|dist\/[\w-]+\.(?:js|css)|dist\/(?:licenses\.txt|sbom\.cdx\.json)|dist\/types\/.+\.d\.ts|dist\/web\/.+|docs\/(?!internals\/).+\.(?:md|html|png)|src\/.+\.(?:sh|java)|(?:examples|man|schemas)\/[^/]+|[A-Z]+(?:\.md)?|package\.json)$/;
+    /^(?:bin\/succession|dist\/[\w-]+\.(?:js|css)|dist\/(?:licenses\.txt|sbom\.cdx\.json)|dist\/types\/.+\.d\.ts|dist\/web\/.+|docs\/(?!internals\/).+\.(?:md|html|png|svg)|src\/.+\.(?:sh|java)|(?:examples|man|schemas)\/[^/]+|[A-Z]+(?:\.md)?|package\.json)$/;
   expect(paths.filter((path) => !expected.test(path) || path.includes('.test.'))).toEqual([]);
   expect(paths).toEqual(
     expect.arrayContaining([
