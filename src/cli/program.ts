@@ -135,7 +135,7 @@ export async function buildProgram(
   program.hook('preSubcommand', (_, command) => {
     const { output } = program.opts<GlobalOptions>();
     if (
-      !['status', 'complete'].includes(command.name()) &&
+      !['status', 'complete', 'help'].includes(command.name()) &&
       monitorFormats.some((format) => format === output)
     )
       throw badInput(

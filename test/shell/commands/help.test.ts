@@ -115,3 +115,7 @@ test('explain without a code lists all codes', async () => {
   const { explanations } = explanationsSchema.parse(JSON.parse((await typed('explain -o json')).out));
   expect(explanations.map(({ code }) => code)).toEqual(explainedCodes);
 });
+
+test('help ignores the output format of a monitor', async () => {
+  expect(await typed('-o nagios help status')).toEqual(await typed('help status'));
+});
