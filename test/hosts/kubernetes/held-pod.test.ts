@@ -22,8 +22,9 @@ describe.skipIf(lacking !== null)(`a rebuild${lacking === null ? '' : ` (${lacki
     const uids = await zk.uids();
     const plan = await zk.run('plan', '--rebuild', 'zk-0');
     expect(plan.out).not.toMatch(/^Safe/);
-    expect(plan.out).toContain('#remove-weights');
-    expect(JSON.stringify(await zk.findings())).toContain('#remove-weights');
+    const help = 'succession help statefulsets remove-weights';
+    expect(plan.out).toContain(help);
+    expect(JSON.stringify(await zk.findings())).toContain(help);
     expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-0', '--yes'), 5)).toContain(
       'groups and weights',
     );
