@@ -1,7 +1,9 @@
 // A member that runs until it is rebuilt gets its data from a second server on its host.
 
 import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
+import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { orderServer } from '../../../src/lab/processes/lab.js';
@@ -48,6 +50,10 @@ async function expectPlainSecondServer({ lab }: TestLab): Promise<void> {
     );
   // The last digit has SIGHUP, SIGINT and SIGQUIT.
   expect(await readFile(`/proc/${pid}/status`, 'utf8')).toMatch(/^SigIgn:\s+\w+0$/m);
+  // With a lower priority, it would miss its time limits on a busy host.
+  expect(getPriority(Number(pid))).toBe(getPriority());
+  const session = `/proc/${pid}/autogroup`;
+  if (existsSync(session)) expect(await readFile(session, 'utf8')).not.toMatch(/nice [1-9]/);
 }
 
 /** Resumes after {@link killAfterSeed}. No write must be lost. Returns what the second process has printed. */

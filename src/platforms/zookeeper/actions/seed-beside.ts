@@ -15,7 +15,6 @@ import { propertyKey, propertyLines, settingsIn } from '../../../servers/zoo-cfg
 import { isListLine } from '../../../servers/zoo-cfg/server-list.js';
 import { readMemberFiles } from './prepare-files.js';
 import { type ActionTarget, runScript } from './run-script.js';
-import { givingWay } from '../../../servers/host/give-way.js';
 
 const seedBesideFile = shellFile(new URL('../shell/seed-beside.sh', import.meta.url), [
   'needs_client_port',
@@ -58,10 +57,7 @@ export async function seedBeside(
   const script = seedBesideFile({
     needs_client_port: syntaxOf(hosts.cluster.zookeeper.version) === '3.4',
     enter_folder: shellScript(foldersFile(folders)),
-    supervisor: shellScript(
-      givingWay(Infinity),
-      supervisorFile({ ...folders, lifetime_seconds: waitingSeconds + copySeconds }),
-    ),
+    supervisor: shellScript(supervisorFile({ ...folders, lifetime_seconds: waitingSeconds + copySeconds })),
   });
   const text = secondZooCfg(hosts.cluster, host, memberText, ensemble);
   const files = { zooCfg: { path: `${folders.home}/zoo.cfg`, text }, dynamic: null, serverId: id };

@@ -47,5 +47,5 @@ cd "$folder" || cd /
   # The stamp goes first, so that no script trusts half of the copy.
   [ "$seconds" -lt "$lifetime_seconds" ] || rm -rf "$home/succession.stamp" "$home" "$logs"
 ) &
-exec nice "$java" "-Dlog4j.configuration=file:$home/log4j.properties" "-Dlogback.configurationFile=$home/logback.xml" \
+exec "$java" "-Dlog4j.configuration=file:$home/log4j.properties" "-Dlogback.configurationFile=$home/logback.xml" \
   "$@" "$home/zoo.cfg"
