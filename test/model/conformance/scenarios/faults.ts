@@ -185,8 +185,6 @@ const zombies: readonly Scenario[] = [
     from: three,
     to: members('1:A 2:B 3:D'),
     leader: 2,
-    // A can win the election after `update B`. Then no server leads after its crash, and no write is lost.
-    race: true,
     events: steps(
       'stop C',
       'update A',
