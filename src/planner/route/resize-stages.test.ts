@@ -50,19 +50,36 @@ test('the plan names each change of the chart', () => {
 });
 
 test('an order that is safe on hosts loses a write if a pod is evicted', () => {
-  // zk-0 gets the list of three while all five run. Alone, it can do nothing with that.
-  const steps = [{ kind: 'update', host: 'zk-0' }] as const;
+  // Both new members run. They are no quorum until an old one has the list of five.
+  const fresh = ['zk-3', 'zk-4'];
+  const steps = fresh.map((host) => ({ kind: 'install', host }) as const);
   const proof = (rules: { byTemplate?: true }) => {
-    const lists = { from: pods(5), to: pods(3), fresh: [], fullStop: false };
-    const start = stateAtStart({ ...lists, family: '3.5.4', leader: 'zk-4', ...rules });
+    const lists = { from: pods(3), to: pods(5), fresh, fullStop: false };
+    const start = stateAtStart({ ...lists, family: '3.5.4', leader: 'zk-0', ...rules });
     return proveScript(scriptOf(start, playSteps(start, steps).steps), { faults: 1 }, () => true);
   };
   expect(proof({}).verdict).toBe('safe');
   expect(proof({ byTemplate: true }).refutation).toMatchObject({
-    broken: 'split-brain',
-    counterexample: expect.arrayContaining(['zk-1 is evicted.']) as unknown,
+    broken: 'lost-write',
+    counterexample: expect.arrayContaining(['zk-0, the leader, is evicted.']) as unknown,
   });
 });
+
+test.each([{}, { byTemplate: true }] as const)(
+  'the list of three is unsafe while all five run: %j',
+  (rules) => {
+    // zk-3 can vote for zk-0, stay outside (M.10), and then complete a quorum of the old list.
+    const lists = { from: pods(5), to: pods(3), fresh: [], fullStop: false };
+    const start = stateAtStart({ ...lists, family: '3.5.4', leader: 'zk-4', ...rules });
+    const { steps } = playSteps(start, [{ kind: 'update', host: 'zk-0' }]);
+    expect(proveScript(scriptOf(start, steps), { faults: 1 }, () => true).refutation).toMatchObject({
+      broken: 'split-brain',
+      counterexample: expect.arrayContaining([
+        'zk-0 and zk-1 elect zk-0, with the new server list.',
+      ]) as unknown,
+    });
+  },
+);
 
 test.each([
   ['a step of more than two', resize(3, 7), 'replicas'],

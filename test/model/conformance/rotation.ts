@@ -15,6 +15,7 @@ export interface Pairing {
 /** Scenarios that show a known difference, or a rule of one version family (mutants.test.ts). */
 const fitting: Readonly<Record<string, Pairing['version']['exact']>> = {
   'e5a-id1-second-failure': '3.4.14',
+  'staying-unknown-voter': '3.4.14',
   'x1-acknowledged-by-new-members-only': '3.4.8',
   'matrix-id1-leader2': '3.4.8',
   'matrix-id2-leader4': '3.4.8',

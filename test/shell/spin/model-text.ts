@@ -82,6 +82,16 @@ inline spread() {
 #define FOLLOWER(j) (HAS(voters, j) && HAS(finds[j], l) && COUNT(hears[j] & voters) + 1 >= quorum[j] -> BIT(j) : 0)
 inline follow() { chosen = BIT(l)${union((j) => `FOLLOWER(${j})`)} }
 
+/* a follower can miss the votes of those that do not know its id */
+#define KNOWING(j) (0${union((k) => `(HAS(knows[${k}], j) << ${k})`)})
+inline stay_outside() {
+  do
+  :: i < N && i != l && HAS(chosen, i) && COUNT(hears[i] & voters & KNOWING(i)) + 1 < quorum[i] -> chosen = chosen & ~BIT(i); i++
+  :: i < N -> i++
+  :: i == N -> i = 0; break
+  od
+}
+
 #define VOTED (voted == voters && COUNT(hears[l] & voters) + 1 >= quorum[l])
 #define BLANK_LEADS_BLANK (!HAS(blank, l) || (voters & ~blank) == 0)
 #define MAY_ENTER(j) (HAS(up & ~group & ~chosen, j) && MAY_JOIN(j, l, chosen) && (!HAS(blank, l) || HAS(blank, j)))
@@ -116,6 +126,7 @@ ${options((j) => `HAS(voters, ${j}) -> l = ${j}; d_step { spread(); follow() }`)
   fi;
   if
   :: voters != 0 && VOTED && BLANK_LEADS_BLANK ->
+    stay_outside();
     do
     :: COUNT(chosen & ELECTORS(l)) >= quorum[l] ->
       if

@@ -127,15 +127,19 @@ function outcomesWith(lists: Lists, leader: Address, voters: Servers, looking: S
   if (lists.listOf(leader).length === 1)
     return voters.length === 1 ? [{ leader, voters, group: [leader] }] : [];
   if (!same(votersFor(lists, leader, voters), voters)) return [];
-  const seesQuorum = (server: Address): boolean => {
-    const seen = voters.filter((other) => other === server || hears(lists, server, other));
+  const seesQuorum = (server: Address, among = voters): boolean => {
+    const seen = among.filter((other) => other === server || hears(lists, server, other));
     return idsAmong(lists, seen) >= quorumFor(lists, server);
   };
   if (!seesQuorum(leader)) return [];
   const group = voters.filter(
     (server) => server === leader || (finds(lists, server, leader) && seesQuorum(server)),
   );
-  return helped(lists, { leader, voters, group }, looking);
+  const knowing = (server: Address): Servers => voters.filter((other) => knows(lists, other, server));
+  const uncertain = without(group, [leader]).filter((server) => !seesQuorum(server, knowing(server)));
+  return subsetsOf(uncertain).flatMap((outside) =>
+    helped(lists, { leader, voters, group: without(group, outside) }, looking),
+  );
 }
 
 /** The voters that the vote for the leader reaches, over others that adopt it. */

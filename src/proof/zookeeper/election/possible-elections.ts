@@ -1,6 +1,6 @@
-// All elections that some servers can hold, whichever of them are slow or silent (M.2, M.3, M.5).
+// All elections that some servers can hold, whichever of them are slow or silent (M.2, M.3, M.5, M.10).
 
-import { count, growSet, has, membersOf, type ServerSet } from '../../../model/bit-set.js';
+import { count, filterSet, growSet, has, membersOf, type ServerSet } from '../../../model/bit-set.js';
 import { at } from '../../../model/invariant.js';
 import { noId } from '../topology.js';
 import { adoptedBy, countedAtStart, isQuorumFor, mayJoin, type Hearing } from './hearing.js';
@@ -23,39 +23,53 @@ export function electionOptions(hearing: Hearing, looking: ServerSet): ElectionO
     if (hearing.ids[leader] === noId) continue;
     const found: ElectionOption[] = [];
     for (const others of subsetsBySize(looking & ~(1 << leader))) {
-      const option = electedBy(hearing, leader, others | (1 << leader), looking);
-      if (option !== null && !found.some((earlier) => leadsTo(hearing, earlier, option))) found.push(option);
+      for (const option of electedBy(hearing, leader, others | (1 << leader), looking))
+        if (!found.some((earlier) => leadsTo(hearing, earlier, option))) found.push(option);
     }
     options.push(...found);
   }
   return options;
 }
 
-/** The result if exactly these voters take part and all vote for `leader`. Null if it cannot lead. */
+/** The results if exactly these voters take part and all vote for `leader`, smaller groups first. */
 function electedBy(
   hearing: Hearing,
   leader: number,
   voters: ServerSet,
   looking: ServerSet,
-): ElectionOption | null {
+): readonly ElectionOption[] {
   const bit = 1 << leader;
-  if (hearing.size[leader] === 1) return voters === bit ? { leader, voters: bit, group: bit } : null;
-  if (!isHeardByAll(hearing, leader, voters)) return null;
-  if (!isQuorumFor(hearing, leader, (at(hearing.hears, leader) & voters) | bit)) return null;
-  let group = bit;
-  for (const server of membersOf(voters & ~bit)) {
-    const seesQuorum = isQuorumFor(hearing, server, (at(hearing.hears, server) & voters) | (1 << server));
-    if (seesQuorum && has(at(hearing.finds, server), leader)) group |= 1 << server;
-  }
-  // Until the leader starts its epoch, other servers that can join help it to reach its quorum.
-  let helpers = 0;
+  if (hearing.size[leader] === 1) return voters === bit ? [{ leader, voters: bit, group: bit }] : [];
+  if (!isHeardByAll(hearing, leader, voters) || !seesQuorum(hearing, leader, voters)) return [];
+  const possible = filterSet(
+    voters & ~bit,
+    (server) => has(at(hearing.finds, server), leader) && seesQuorum(hearing, server, voters),
+  );
+  // A server can miss the vote of one that does not know its id (M.10).
+  const certain = filterSet(possible, (server) => {
+    const knowing = filterSet(voters, (other) => has(at(hearing.knows, other), server));
+    return seesQuorum(hearing, server, knowing);
+  });
+  return subsetsBySize(possible & ~certain).flatMap(
+    (further) => withHelpers(hearing, { leader, voters, group: bit | certain | further }, looking) ?? [],
+  );
+}
+
+/** Whether a server hears, with itself, a quorum of its list among `voters`. */
+function seesQuorum(hearing: Hearing, server: number, voters: ServerSet): boolean {
+  return isQuorumFor(hearing, server, (at(hearing.hears, server) & voters) | (1 << server));
+}
+
+/** Until the leader starts its epoch, servers that can join help it to reach its quorum. Null if they are too few. */
+function withHelpers(hearing: Hearing, elected: ElectionOption, looking: ServerSet): ElectionOption | null {
+  const { leader, voters } = elected;
   const counted = countedAtStart(hearing, leader);
+  let { group } = elected;
   for (const server of membersOf(looking & ~group)) {
-    if (isQuorumFor(hearing, leader, (group | helpers) & counted)) break;
-    if (mayJoin(hearing, server, leader, group | helpers)) helpers |= 1 << server;
+    if (isQuorumFor(hearing, leader, group & counted)) break;
+    if (mayJoin(hearing, server, leader, group)) group |= 1 << server;
   }
-  group |= helpers;
-  return isQuorumFor(hearing, leader, group & counted) ? { leader, voters: voters | helpers, group } : null;
+  return isQuorumFor(hearing, leader, group & counted) ? { leader, voters: voters | group, group } : null;
 }
 
 /**

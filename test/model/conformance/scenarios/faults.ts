@@ -187,8 +187,9 @@ const zombies: readonly Scenario[] = [
     leader: 2,
     events: steps(
       'stop C',
-      'update A',
-      'update B',
+      // B must lead again. If it stopped first, A could have logged a proposal that B has not.
+      'stop A',
+      'update B + update A',
       'install D',
       'start C',
       'crash A + crash D',

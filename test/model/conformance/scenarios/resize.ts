@@ -223,3 +223,11 @@ export const lateVotes: Scenario = {
   race: true,
   events: steps('stop C', 'restart A', 'install D + install E', 'update C'),
 };
+
+export const unknownVoter: Scenario = {
+  ...staying,
+  name: 'staying-unknown-voter',
+  about: 'the leader needs the vote of a new member, whose id the only other voter does not know',
+  leader: 3,
+  events: steps('install D', 'update C', 'stop A', 'update A'),
+};
