@@ -227,7 +227,7 @@ export const lateVotes: Scenario = {
 export const unknownVoter: Scenario = {
   ...staying,
   name: 'staying-unknown-voter',
-  about: 'the leader needs the vote of a new member, whose id the only other voter does not know',
+  about: 'C needs the vote of D to follow B; B does not know the id of D, so D can stay outside',
   leader: 3,
   events: steps('install D', 'update C', 'stop A', 'update A'),
 };
