@@ -9,8 +9,7 @@
 
 import { failed } from '../../engine/contract/outcome.js';
 import type { Outcome } from '../../engine/contract/platform.js';
-import type { RunTasks, Task, TaskContext, TaskReading } from '../../engine/contract/task.js';
-import type { TaskOutputs } from '../../engine/contract/task-data.js';
+import type { RunTasks, Task, TaskContext } from '../../engine/contract/task.js';
 import type { TaskKind } from '../../engine/contract/task-kinds.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
@@ -28,6 +27,7 @@ import { otherRecoveries, requestOf } from './other-recoveries.js';
 import { purgedSource } from './purged-source.js';
 import type { RecoverySite, SiteWork, SiteTask } from './recovery-site.js';
 import { leadersAmong } from './survey-result.js';
+import { readingTask, repeatableTask } from './task-forms.js';
 
 const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url));
 const newDataFile = shellFile(new URL('./shell/new-data.sh', import.meta.url), ['epoch', 'added_log']);
@@ -85,43 +85,6 @@ export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery
     ],
     otherRecoveries: (state) => otherRecoveries(site, plan, recovery, state),
   };
-}
-
-/**
- * A task whose scripts find out by themselves what is left to do. So each process performs it until it has succeeded.
- * After a lost connection it is performed once more, and then the run stops with that cause.
- */
-function repeatableTask(
-  kind: TaskKind,
-  sentence: string,
-  perform: (context: TaskContext) => Promise<Outcome>,
-): Task {
-  let last: (Outcome & { readonly outputs?: TaskOutputs }) | null = null;
-  return {
-    id: kind,
-    kind,
-    sentence,
-    check: async () => ({
-      kind: last?.kind === 'done' ? 'done' : 'to-do',
-      evidence: last?.evidence ?? [],
-      outputs: last?.outputs ?? {},
-    }),
-    perform: async (context) => {
-      const isLastTry = last !== null;
-      last = await perform(context);
-      const isInterrupted = context.signal.aborted || context.pauseRequested();
-      return last.kind === 'unknown' && isLastTry && !isInterrupted ? { ...last, kind: 'failed' } : last;
-    },
-  };
-}
-
-/** A task that only reads: its check is done or refuses. */
-function readingTask(
-  kind: TaskKind,
-  sentence: string,
-  check: (context: TaskContext) => Promise<TaskReading>,
-): Task {
-  return { id: kind, kind, sentence, check, perform: async () => ({ kind: 'done', evidence: [] }) };
 }
 
 async function stopAll(site: RecoverySite, work: SiteWork): Promise<Outcome> {
