@@ -19,6 +19,7 @@ import {
   stage,
   store,
   storeArchive,
+  storeBackup,
 } from './release.js';
 
 const json = ['--output', 'json'];
@@ -132,13 +133,48 @@ export async function recordRecoveries(release: Release): Promise<void> {
   }
 }
 
+/**
+ * An archive, and its restore that is killed when all servers are stopped. The archive has the children of `/early`, and a
+ * session with the ephemeral znode `/holder`. It lacks the children of `/late`.
+ */
+export async function recordRestore(release: Release): Promise<void> {
+  const place = freshPlace(release, 'plain');
+  const cluster = join(place.home, plainLab, 'cluster.yaml');
+  const archive = 'backup.tar.gz';
+  try {
+    await startPlainLab(place);
+    await writeNodes(cluster, '10.0.0.3', '/early');
+    await withConnection(labServer(cluster, '10.0.0.3'), async (connection) => {
+      await createNode(connection, '/holder', Buffer.alloc(0), 'ephemeral');
+      await expectStatus(place, 0, 'backup', archive, '--cluster', cluster);
+    });
+    storeBackup(release, archive, readFileSync(join(place.home, archive)));
+    store(release, 'backup-verification.json', await expectStatus(place, 0, 'verify', archive, ...json));
+    await writeNodes(cluster, '10.0.0.2', '/late');
+    const restore = ['recover', '--cluster', cluster, '--from-file', archive, '--confirm', 'lab'];
+    await killAt(place, recoveryMoments['recovery-comparing'], ...restore);
+    await storeRun(place, 'restore-comparing', [archive, ...labFiles(place)]);
+  } finally {
+    await run(place, ['lab', 'down']);
+  }
+}
+
+function labServer(
+  clusterFile: string,
+  address: string,
+): { readonly address: string; readonly port: number } {
+  const { hosts } = labClusterSchema.parse(parse(readFileSync(clusterFile, 'utf8')));
+  const host = hosts.find((one) => one.address === address);
+  if (host === undefined) throw new Error(`The lab has no host ${address}.`);
+  return { address: host.standIn, port: 2181 };
+}
+
 /** Creates `PARENT/0` to `PARENT/99` with the data `value 0` to `value 99`, as soon as the server serves. */
 async function writeNodes(clusterFile: string, address: string, parent: string): Promise<void> {
-  const { hosts } = labClusterSchema.parse(parse(readFileSync(clusterFile, 'utf8')));
-  const host = hosts.find((one) => one.address === address)?.standIn ?? address;
+  const server = labServer(clusterFile, address);
   for (let tries = 1; ; tries += 1) {
     try {
-      return await withConnection({ address: host, port: 2181 }, async (connection) => {
+      return await withConnection(server, async (connection) => {
         await makeNode(connection, parent);
         for (let index = 0; index < 100; index += 1)
           await createNode(connection, `${parent}/${index}`, Buffer.from(`value ${index}`), 'persistent');

@@ -1,13 +1,19 @@
 // Stores what a release writes, in test/releases/samples/COMMIT. It needs root on Linux, and git history.
 //
-//   npx tsx tools/releases/record.ts COMMIT [surface] [plain] [recovery] [dcos] [--keep-lab]
+//   npx tsx tools/releases/record.ts COMMIT [surface] [plain] [recovery] [restore] [dcos] [--keep-lab]
 
 import { parseArgs } from 'node:util';
-import { recordDcosRuns, recordPlainRuns, recordRecoveries, recordSimulation } from './record-runs.js';
+import {
+  recordDcosRuns,
+  recordPlainRuns,
+  recordRecoveries,
+  recordRestore,
+  recordSimulation,
+} from './record-runs.js';
 import { optionsOf, recordSurface } from './record-surface.js';
 import { buildRelease } from './release.js';
 
-const allParts = ['surface', 'plain', 'recovery', 'dcos'];
+const allParts = ['surface', 'plain', 'recovery', 'restore', 'dcos'];
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: { 'keep-lab': { type: 'boolean', default: false } },
@@ -26,6 +32,8 @@ if (parts.includes('surface')) {
 if (parts.includes('plain')) await recordPlainRuns(release);
 if (parts.includes('recovery') && optionsOf(release).includes('succession recover\n'))
   await recordRecoveries(release);
+if (parts.includes('restore') && optionsOf(release).includes('succession recover --from-file\n'))
+  await recordRestore(release);
 if (parts.includes('dcos')) {
   const ignore = optionsOf(release).includes('succession apply --ignore\n') ? '--ignore' : '--waive';
   await recordDcosRuns(release, ignore, values['keep-lab']);

@@ -5,6 +5,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { homedir, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { gunzipSync } from 'node:zlib';
 
 export const checkout: string = join(import.meta.dirname, '../..');
 
@@ -131,6 +132,13 @@ export function storeArchive(
   refuseLocalData(name, archive.toString('latin1'));
   mkdirSync(dirname(join(samples, name)), { recursive: true });
   writeFileSync(join(samples, `${name}.tar.gz`), execFileSync('gzip', ['-9n'], { input: archive }));
+}
+
+/** Stores an archive of the release's `backup`, byte for byte. */
+export function storeBackup({ samples }: Release, name: string, archive: Buffer): void {
+  refuseLocalData(name, gunzipSync(archive).toString('latin1'));
+  mkdirSync(samples, { recursive: true });
+  writeFileSync(join(samples, name), archive);
 }
 
 function refuseLocalData(name: string, content: string): void {

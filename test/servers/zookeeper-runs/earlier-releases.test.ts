@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import * as z from 'zod';
 import { serverReach } from '../../../src/clients/zookeeper/access.js';
-import { readNode, syncServer } from '../../../src/clients/zookeeper/client.js';
+import { listChildren, readNode, syncServer } from '../../../src/clients/zookeeper/client.js';
 import { withConnection } from '../../../src/clients/zookeeper/connection.js';
 import { firstDigest, lineDigest } from '../../../src/engine/journal/read-journal.js';
 import { markOriginal, runFolder } from '../../../src/engine/journal/run-folder.js';
@@ -25,7 +25,7 @@ import {
   scratchFolder,
   unpack,
 } from '../../shell/releases/samples.js';
-import { allCases, cases, isSweep, sweep } from '../../support/all-cases.js';
+import { allCases, cases, isSweep, long, sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { temporaryLab } from '../../support/zookeeper/temporary-lab.js';
 
@@ -68,7 +68,7 @@ async function restoreRun(archive: string) {
       .replace('{directory}/ctl enabled', '[ -e {directory}/enabled ]');
   const { name, journal } = runIn(home);
   for (const file of readdirSync(home, { recursive: true, encoding: 'utf8' }))
-    if (/(?:zoo\.cfg[^/]*|cluster\.yaml|ledger\.jsonl)$/.test(file))
+    if (/(?:zoo\.cfg[^/]*|cluster\.yaml|ledger\.jsonl|plan\.json)$/.test(file))
       writeFileSync(join(home, file), moved(readFileSync(join(home, file), 'utf8')));
   let previous = firstDigest;
   const lines = moved(readFileSync(journal, 'utf8'))
@@ -161,6 +161,33 @@ test.each(recoveries)(
     const status = await run(home, 'status', '--cluster', lab.clusterFile, '-o', 'json');
     expect(status.status, status.out).toBe(0);
     expect(jsonOf(status.out)).toMatchObject({ run: null });
+  },
+);
+
+test.each(samplesIn('runs').filter(([, name]) => name.startsWith('restore-')))(
+  'a killed restore of %s ends with `resume`, as it was confirmed: %s',
+  long,
+  async (release, name) => {
+    const { home, lab } = await restoreRun(samplePath(release, 'runs', name));
+    const ended = await run(home, 'resume', '-o', 'json');
+    expect(ended.status, ended.err).toBe(0);
+    const { status, tasks } = reportSchema.parse(jsonOf(ended.out));
+    expect(status).toBe('finished');
+    // The digest of the archive includes the ephemeral znode /holder.
+    expect(tasks.flatMap(({ outputs }) => outputs.dataComparison?.withSource.kind ?? [])).toEqual(['equal']);
+    for (const address of before)
+      await withConnection(serverReach(clientReach(lab.cluster), address), async (connection) => {
+        await syncServer(connection);
+        expect((await listChildren(connection, '/early')).value).toHaveLength(100);
+        expect((await listChildren(connection, '/')).value).not.toContain('late');
+      });
+    // The session can have expired by now. The snapshots of the first election show what the servers began with.
+    const snapshots = readdirSync(lab.directory, { recursive: true, encoding: 'utf8' }).filter((file) =>
+      /data\/version-2\/snapshot\.\w{11}$/.test(file),
+    );
+    expect(snapshots.some((file) => readFileSync(join(lab.directory, file)).includes('/holder'))).toBe(
+      release === '126289b4',
+    );
   },
 );
 
