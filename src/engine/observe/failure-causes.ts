@@ -20,7 +20,22 @@ export async function withCauses(
   expected: readonly Address[],
   signal: AbortSignal,
 ): Promise<Failure> {
-  if (!withoutCause.includes(failure.code) || signal.aborted) return failure;
+  return lacksCause(failure) ? withFoundCauses(platform, failure, expected, correctionOf, signal) : failure;
+}
+
+export function lacksCause({ code }: Failure): boolean {
+  return withoutCause.includes(code);
+}
+
+/** Like `withCauses`, for a failure with any code. `correction` words the remedy of a cause. */
+export async function withFoundCauses(
+  platform: Pick<Platform, 'examine'>,
+  failure: Failure,
+  expected: readonly Address[],
+  correction: (cause: MemberFinding) => string,
+  signal: AbortSignal,
+): Promise<Failure> {
+  if (signal.aborted) return failure;
   const { findings } = (await platform.examine({ depth: 'causes', members: expected }, signal)).checks;
   const causes = findings.filter(
     (finding) => ['not-serving', 'no-answer'].includes(finding.code) || weakensMember(finding),
@@ -41,7 +56,7 @@ export async function withCauses(
         ...log.filter((line) => !isQuoted(line)).map((line) => `${host} logs: ${line}`),
       ]),
     ],
-    next: [...new Set([...causes.map(correctionOf), ...general])],
+    next: [...new Set([...causes.map(correction), ...general])],
   };
 }
 

@@ -14,9 +14,10 @@ import { writing } from '../journal/journal.js';
 import { areWritesVerified, hasBegunToStop } from '../journal/run-state.js';
 import { describeHolder, heldLock, unanswered } from '../lock/held-lock.js';
 import { leaveCluster, runTasks, withoutWrongServers } from '../loop/run-plan.js';
-import { withCauses } from '../observe/failure-causes.js';
 import { pausedBy, recordEnd, type Run, type RunEnd } from '../run/run.js';
 import { verifyWrites } from '../tasks/verify-writes.js';
+import { withStartCauses } from './failed-start.js';
+import { untilAnswered } from './late-answers.js';
 import { lockAfterStart } from './recovery-lock.js';
 import { restartStuckLeader, stuckLimitsMs } from '../loop/stuck-leader.js';
 
@@ -40,7 +41,7 @@ export async function executeRecovery(run: RecoveryRun): Promise<RunEnd> {
   );
   const end = await withoutWrongServers(
     run,
-    started.kind === 'finished' ? await afterStart(run, stage) : started,
+    started.kind === 'finished' ? await afterStart(run, stage) : await explained(run, started),
   );
   if (end.kind === 'finished' || end.kind === 'lock-lost') return end;
   return recordEnd(
@@ -84,7 +85,7 @@ export async function withOtherRecoveries(
   return { ...failure, commands: (await tasks?.otherRecoveries?.({ ...log.state(), signal })) ?? [] };
 }
 
-/** If a server has ended since an earlier process started it, the start is repeated as a task with a new id. */
+/** If a server can have ended since an earlier process started it, the start is repeated as a task with a new id. */
 async function tasksUntilStart(
   { runTasks: tasks, log, platform, signal }: Run,
   stage: Stage,
@@ -97,7 +98,9 @@ async function tasksUntilStart(
   if (start === undefined || !hasStarted || begun.some(({ kind }) => kind === 'release-hosts')) return all;
   const servers = addressesIn(plan.to, plan.observers?.to ?? []);
   const hosts = await Promise.all(servers.map((address) => platform.observeHost(address, signal)));
-  const hasEnded = hosts.some((host) => host.kind === 'observed' && !host.running);
+  const hasEnded = hosts.some((host) =>
+    host.kind === 'observed' ? !host.running : host.obstacle === 'no-answer',
+  );
   return hasEnded ? [...all, { ...start, id: `${start.id}.${resumes}` }] : all;
 }
 
@@ -117,14 +120,14 @@ async function afterStart(run: RecoveryRun, stage: Stage): Promise<RunEnd> {
   } finally {
     await writing(() => run.writeProbe.stop());
   }
-  const verified = await verifyWrites(locked);
+  const verified = await verifyWrites(locked, (lookUp) => untilAnswered(run, lookUp));
   return verified.kind === 'finished' ? leaveCluster(locked) : verified;
 }
 
 /** The lock comes between two gates: as early as a quorum serves, and not only after the hold. */
 async function untilChecked(run: RecoveryRun, locked: Run, stage: Stage): Promise<RunEnd> {
   const serving = await gate(run, stage, 0);
-  if (serving.kind !== 'passed') return endOfGate(run, stage, serving);
+  if (serving.kind !== 'passed') return endOfGate(run, serving);
   const taken = await takeClusterLock(run);
   if (taken.kind !== 'finished') return taken;
   const { stages } = run.log.state();
@@ -132,7 +135,7 @@ async function untilChecked(run: RecoveryRun, locked: Run, stage: Stage): Promis
     await run.log.append({ kind: 'stage-started', stage: stage.number, ...serving.evidence });
   if ((stages[0]?.endedAt ?? null) === null) {
     const stable = await gate(run, stage, run.settings.holdMs);
-    if (stable.kind !== 'passed') return endOfGate(run, stage, stable);
+    if (stable.kind !== 'passed') return endOfGate(run, stable);
     await run.log.append({
       kind: 'stage-done',
       stage: stage.number,
@@ -185,14 +188,16 @@ const startGraceMs = 20_000;
 
 async function endOfGate(
   run: Run,
-  { ensemble }: Stage,
   result: Exclude<GateResult, { readonly kind: 'passed' }>,
 ): Promise<RunEnd> {
   if (result.kind === 'interrupted') return pausedBy('abort');
-  return {
-    kind: 'stopped',
-    failure: await withCauses(run.platform, result.failure, addressesIn(ensemble), run.signal),
-  };
+  return explained(run, { kind: 'stopped', failure: result.failure });
+}
+
+async function explained({ platform, log, signal }: Run, end: RunEnd): Promise<RunEnd> {
+  if (end.kind !== 'stopped') return end;
+  const members = addressesIn(log.state().plan.to);
+  return { ...end, failure: await withStartCauses(platform, end.failure, members, signal) };
 }
 
 async function takeClusterLock(run: RecoveryRun): Promise<RunEnd> {
@@ -204,8 +209,11 @@ async function takeClusterLock(run: RecoveryRun): Promise<RunEnd> {
   );
   if (run.signal.aborted) return pausedBy('abort');
   if (taken.kind === 'acquired') return finished;
-  if (taken.kind === 'unknown')
-    return { kind: 'stopped', failure: unanswered(taken, run.log.state().clusterFile) };
+  if (taken.kind === 'unknown') {
+    const { commands = [], ...unread } = unanswered(taken, run.log.state().clusterFile);
+    const { commands: recoveries = [] } = await withOtherRecoveries(run, unread);
+    return { kind: 'stopped', failure: { ...unread, commands: [...recoveries, ...commands] } };
+  }
   const { by } = taken;
   const failure: Failure = {
     code: 'lock-unknown',

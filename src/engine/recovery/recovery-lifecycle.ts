@@ -30,6 +30,7 @@ import {
   type RecoveryRun,
   withOtherRecoveries,
 } from './execute-recovery.js';
+import { undoesUnfinished } from './failed-start.js';
 import { lockBeforeStop, lockByHostMarks } from './recovery-lock.js';
 
 /** A recovery that is refused before its first stop leaves no folder, and no mark on a host. */
@@ -93,7 +94,7 @@ async function prepare(run: RecoveryRun): Promise<EarlyEnd | null> {
     if (run.signal.aborted) return paused;
     if (taken.kind === 'held') return { kind: 'locked', by: taken.by };
     // The run needs this access at its end too. A lock that only has no answer must not prevent a restore.
-    if (taken.kind === 'unknown' && taken.isRefused === true)
+    if (taken.kind === 'unknown' && taken.isRefused === true && !isUndo(run.log.state()))
       return { kind: 'refused', failure: unanswered(taken, run.log.state().clusterFile) };
   }
   const end = await doTasks(run, { when: 'before-run', stage: null }, run.runTasks?.beforeRun() ?? []);
@@ -118,6 +119,12 @@ async function endOtherRuns({ runsOfCluster, now, by }: RunPorts, run: string): 
       await folderLock.release();
     }
   }
+}
+
+/** The access lists that refuse our login can have come with the recovery that this one undoes. */
+function isUndo({ plan }: RunState): boolean {
+  const recovery = recoveryOf(plan);
+  return recovery !== null && undoesUnfinished(recovery);
 }
 
 function servedAtStart({ plan }: RunState): boolean {

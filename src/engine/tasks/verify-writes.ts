@@ -6,13 +6,18 @@ import { notRebuiltYet } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
 import { type Run, pausedBy, type RunEnd } from '../run/run.js';
 
-/** Looks up the writes on each member, and journals the result. The run finishes only if none is lost. */
-export async function verifyWrites(run: Run): Promise<RunEnd> {
+type LookUp = () => ReturnType<Run['writeProbe']['verify']>;
+
+/** Looks up the writes on each member, and journals the result. The run finishes only if none is lost. `attempt` can repeat the lookup. */
+export async function verifyWrites(
+  run: Run,
+  attempt = (lookUp: LookUp): ReturnType<LookUp> => lookUp(),
+): Promise<RunEnd> {
   const { plan } = run.log.state();
   // A member whose host is gone can't answer, unless a stage has rebuilt it.
   const gone = notRebuiltYet(plan.gone, plan.stages);
   const addresses = plan.to.map((member) => member.address).filter((address) => !gone.includes(address));
-  const result = await run.writeProbe.verify(addresses, run.signal);
+  const result = await attempt(() => run.writeProbe.verify(addresses, run.signal));
   if (result.kind === 'unknown' && run.signal.aborted) return pausedBy('abort');
   if (result.kind === 'unknown') return { kind: 'stopped', failure: unverifiedFailure(result.reason) };
   const { acknowledged, members } = result;

@@ -208,6 +208,14 @@ export const knownMessages: readonly KnownMessage[] = [
     remedy: rebuild,
   },
   {
+    // `FileSnap.deserialize` tests the checksum last, so the log can't tell these two apart. No limit is below 1 kB.
+    pattern: /problem reading snap file.*Unreasonable length = \d{4,8}\b/,
+    cause: 'a znode in its snapshot is larger than its jute.maxbuffer, unless that snapshot is damaged',
+    explains: 'end',
+    remedy: () =>
+      'give it the option -Djute.maxbuffer of the servers that have written the data, or at least the length in its log',
+  },
+  {
     pattern: /Not able to find valid snapshots|No snapshot found, but there are log entries\. Something/,
     cause: 'it has no usable snapshot',
     subject: 'data',

@@ -3,6 +3,7 @@
 import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import type { TaskReading } from '../../engine/contract/task.js';
 import type { Backup } from '../../engine/contract/task-data.js';
+import { untilAnswered } from '../../engine/recovery/late-answers.js';
 import {
   chooseDisk,
   isLaterZxid,
@@ -12,6 +13,7 @@ import {
 } from '../../planner/recovery/choose-disk.js';
 import type { Recovery, RecoverySource } from '../../planner/recovery/recovery.js';
 import { diskLine, recoverySourceWords, transactionWords } from '../../planner/recovery/recovery-wording.js';
+import { pause } from '../../remote/pause.js';
 import { sizeOf } from '../disk/disk-files.js';
 import { recoverCommandLine, type RecoveryRequest, withSource } from './recovery-request.js';
 import { doubtWords } from './find-source.js';
@@ -29,10 +31,17 @@ export async function compareDisks(
   const stopped: StoppedDisk[] = [];
   const backups: Backup[] = [];
   let { highestEpoch } = recovery;
+  // A pause of the run does not interrupt a reading.
+  const clock = {
+    signal: hosts.signal,
+    sleep: pause,
+    elapsedMs: () => performance.now(),
+    pauseRequested: () => false,
+  };
   const readings = await Promise.all(
     recovery.survivors.map(async (host) => ({
       host,
-      reading: await readOnHost(hosts, host, hosts.run),
+      reading: await untilAnswered(clock, () => readOnHost(hosts, host, hosts.run)),
     })),
   );
   for (const { host, reading } of readings) {

@@ -2,8 +2,10 @@
 
 import type { Readable } from 'node:stream';
 import type { Outcome } from '../../engine/contract/platform.js';
+import { type RetryClock, untilAnswered } from '../../engine/recovery/late-answers.js';
 import type { Address } from '../../model/ensemble.js';
 import { shellFile, type ShellPart } from '../../remote/shell-file.js';
+import type { Transport } from '../../remote/transport.js';
 import { type Ownership, fileLibraries, scriptOutcome, changeLimitMs } from '../change/change-files.js';
 import { setAsideLibrary } from '../keep/set-aside.js';
 import { hostScript } from '../read/host-script.js';
@@ -34,6 +36,11 @@ export async function runOn(
     host,
     await transport.run(host.dial, text, { stdin: '', timeoutMs, signal, ...(input && { input }) }),
   ).outcome;
+}
+
+/** For readers that would go on without a silent host. Only for commands that can be repeated, and have no streams. */
+export function patientTransport(transport: Transport, clock: RetryClock): Transport {
+  return { ...transport, run: (...command) => untilAnswered(clock, () => transport.run(...command)) };
 }
 
 /** Does the work on all hosts at the same time, and waits for all. The outcome is that of the first that has failed. */

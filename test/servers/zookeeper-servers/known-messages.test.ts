@@ -87,6 +87,10 @@ printf '\312\376\272\276\0\0\0\377\0\0' >org/apache/zookeeper/server/quorum/Quor
   'a transaction log is damaged': {
     before: `printf X | dd of=${files}/log.1 bs=1 seek=5000 conv=notrunc status=none`,
   },
+  // A header, no sessions, no access lists, and a root with a value of 16 MB.
+  'a znode in its snapshot is larger than its jute.maxbuffer, unless that snapshot is damaged': {
+    before: String.raw`{ printf ZKSN; head -c 24 /dev/zero; printf '\1\0\0\0\0\0\0\1/'; } >${files}/snapshot.0`,
+  },
   'it has no usable snapshot': { before: `rm ${files}/snapshot.*` },
   'its epoch files do not fit its data': { before: epochs(5, 1) },
   'a transaction is larger than its jute.maxbuffer': { options: '-Djute.maxbuffer=1000000' },

@@ -7,6 +7,7 @@ import { formatList } from '../../../model/wording.js';
 import type { Recovery } from '../../../planner/recovery/recovery.js';
 import { type ShellPart, shellFile, shellScript } from '../../../remote/shell-file.js';
 import { markDisks, unmarkDisks } from '../../../servers/recovery/disk-marks.js';
+import { withSecondTry } from '../../../engine/recovery/late-answers.js';
 import { onEachHost, runOn } from '../../../servers/recovery/host-work.js';
 import { wantedSourceOf } from '../../../servers/recovery/recovery-request.js';
 import type { RecoverySite, SiteTask, SiteWork } from '../../../servers/recovery/recovery-site.js';
@@ -54,9 +55,11 @@ export function masterRecoverySite(
     stopObstacle: () => Promise.resolve(null),
     stop: (work) =>
       onEachHost(work.targets, (address) =>
-        inTurn(
-          () => hold(work, address),
-          () => stopMaster(dcos, { address }, attemptOf(work)),
+        withSecondTry(work.context, () =>
+          inTurn(
+            () => hold(work, address),
+            () => stopMaster(dcos, { address }, attemptOf(work)),
+          ),
         ),
       ),
     afterKeeping: [

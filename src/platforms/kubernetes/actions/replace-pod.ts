@@ -64,7 +64,10 @@ export function evict(
 const stuckLimitMs = 60_000;
 
 /** Waits until another pod than the journalled one has a server that listens. The gate then waits until it serves. */
-export function awaitNewPod(work: PodWork): Promise<Unfinished | null> {
+export function awaitNewPod(
+  work: PodWork,
+  remedyOf: (cause: MemberFinding) => string = ({ remedy }) => remedy,
+): Promise<Unfinished | null> {
   const { hosts, address, context, api } = work;
   const { signal } = context;
   let stuckSinceMs = Infinity;
@@ -79,11 +82,7 @@ export function awaitNewPod(work: PodWork): Promise<Unfinished | null> {
       performance.now() - stuckSinceMs > stuckLimitMs ||
       (state.kind === 'crashed' && state.restarts >= crashLoopRestarts);
     const cause = isLost ? await whyPodIsDown(hosts, view, address, signal) : null;
-    if (cause !== null) return notReturned(cause);
+    if (cause !== null) return failed(`the new pod does not run: ${cause.seen}`, remedyOf(cause), cause.log);
     return state.kind === 'runs' ? whyNotListening(work) : state.reason;
   });
-}
-
-function notReturned({ seen, remedy, log }: MemberFinding): Unfinished {
-  return failed(`the new pod does not run: ${seen}`, remedy, log);
 }

@@ -4,10 +4,12 @@
 import { readinessOf } from '../../../engine/contract/host-problem.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { Outcome, Platform } from '../../../engine/contract/platform.js';
+import { correctionInRecovery } from '../../../engine/recovery/failed-start.js';
 import { type Address, idOf } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { markDisks, unmarkDisks } from '../../../servers/recovery/disk-marks.js';
+import { mayRetry } from '../../../engine/recovery/late-answers.js';
 import { onEachHost, runOn } from '../../../servers/recovery/host-work.js';
 import type { NewData, RecoverySite, SiteWork } from '../../../servers/recovery/recovery-site.js';
 import { addHold } from '../actions/end-pod.js';
@@ -139,9 +141,7 @@ async function holdAll(hosts: SetHosts, platform: Platform, work: SiteWork): Pro
       if (pod === undefined || !isHeldBy(pod, disks.run))
         return failed('somebody has removed the finalizer of the pod', 'leave the pods to the run');
       const refusal =
-        pod.metadata.deletionTimestamp === undefined
-          ? ((await claimObstacle(podWork, pod)) ?? (await deleted(podWork, pod)))
-          : null;
+        pod.metadata.deletionTimestamp === undefined ? await deleteHeld(work, podWork, pod) : null;
       return refusal ?? awaitHeld(podWork);
     });
     if (held.kind !== 'done') return held;
@@ -152,6 +152,14 @@ async function holdAll(hosts: SetHosts, platform: Platform, work: SiteWork): Pro
   return marked.kind === 'unknown'
     ? { ...marked, remedy: 'correct what keeps its second pod from running' }
     : marked;
+}
+
+/** The other pods end meanwhile, so one failed request must not end the run. */
+async function deleteHeld({ context }: SiteWork, podWork: PodWork, pod: Pod): Promise<Unfinished | null> {
+  const attempt = async (): Promise<Unfinished | null> =>
+    (await claimObstacle(podWork, pod)) ?? deleted(podWork, pod);
+  const refusal = await attempt();
+  return refusal?.kind === 'failed' && (await mayRetry(context)) ? attempt() : refusal;
 }
 
 function replaceOnClaims(
@@ -179,7 +187,10 @@ async function releaseAll(hosts: SetHosts, work: SiteWork): Promise<Outcome> {
   });
   if (outcome.kind !== 'done') return outcome;
   for (const address of work.targets) {
-    const end = await awaitNewPod(workOnPod({ hosts, signal, say }, address, released.get(address)));
+    const end = await awaitNewPod(
+      workOnPod({ hosts, signal, say }, address, released.get(address)),
+      correctionInRecovery,
+    );
     if (end !== null) return { ...end, reason: `${address}: ${end.reason}` };
   }
   return outcome;

@@ -1,4 +1,5 @@
 import type { Outcome } from '../../../engine/contract/platform.js';
+import { pause } from '../../../remote/pause.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
 import { failed } from '../../../engine/contract/outcome.js';
@@ -18,14 +19,24 @@ export function fenceStopped(target: Pick<ActionTarget, 'hosts' | 'host'>): Prom
   return runScript(target, fenceFile({}));
 }
 
-/** Fails if a port of a fenced server accepts a connection. `commands.running` can overlook a process. */
+/** Java's first thread can have ended while others still hold the sockets. */
+const closingMs = 5000;
+const pollMs = 100;
+
+/** Fails if a port of a fenced server stays open. `commands.running` can overlook a process. */
 export async function checkPortsClosed(
   { hosts: { transport, signal }, host }: ActionTarget,
   evidence: readonly string[],
 ): Promise<Outcome> {
   const { dial } = host;
   const ports = [host.ports.clientPort, host.ports.quorumPort, host.ports.electionPort];
-  const open = await openPorts(connectorOver(transport), dial, ports, signal);
+  const probe = (): Promise<readonly number[]> => openPorts(connectorOver(transport), dial, ports, signal);
+  let open = await probe();
+  const untilMs = performance.now() + closingMs;
+  while (open.length > 0 && !signal.aborted && performance.now() < untilMs) {
+    await pause(pollMs, signal);
+    open = await probe();
+  }
   if (signal.aborted) {
     const reason = `stopped before the ports of ${dial} were checked`;
     return { kind: 'unknown', reason, evidence, remedy: 'repeat the step' };

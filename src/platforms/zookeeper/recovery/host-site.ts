@@ -18,7 +18,8 @@ import { zookeeperPlatform } from '../platform.js';
 import { serverListTasks } from '../tasks/list-tasks.js';
 import { checkGone } from './check-gone.js';
 import { markDisks, unmarkDisks } from '../../../servers/recovery/disk-marks.js';
-import { onEachHost, claimFile } from '../../../servers/recovery/host-work.js';
+import { withSecondTry } from '../../../engine/recovery/late-answers.js';
+import { onEachHost, claimFile, patientTransport } from '../../../servers/recovery/host-work.js';
 import { requestOf } from '../../../servers/recovery/other-recoveries.js';
 import { recoveredFiles, recoveredList } from './recovered-files.js';
 import type { NewData, RecoverySite, SiteWork } from '../../../servers/recovery/recovery-site.js';
@@ -39,19 +40,24 @@ export function hostSite(cluster: Cluster, transport: Transport, plan: Plan): Re
     copiesEarly: true,
     claim: async (work) => markDisks(work, await ownershipOn(onHosts(work).hosts, work.recovery.survivors)),
     stopObstacle: (work) => returnedHost(onHosts(work)),
-    stop: (work) => stopSurvivors(onHosts(work)),
+    stop: (work) => withSecondTry(work.context, () => stopSurvivors(onHosts(work))),
     replace: (work, data) => replaceFiles(onHosts(work), data),
     start: ({ hosts, targets }) => startAll({ ...hosts, cluster }, targets),
     lastChecks: (stages) => serverListTasks(cluster, transport, plan).afterRun(stages),
     release: unmarkDisks,
     lostAmong: async (addresses, signal) => {
       const hosts = { cluster, transport, signal };
-      const answers = await Promise.all(addresses.map((address) => observeHost(hosts, address)));
-      return answers.flatMap((answer) =>
-        answer.kind === 'unknown' && answer.obstacle === 'no-answer' ? [answer.address] : [],
-      );
+      // One late answer must not put --gone into a command.
+      return silentAmong(hosts, await silentAmong(hosts, addresses));
     },
   };
+}
+
+async function silentAmong(hosts: ClusterHosts, addresses: readonly Address[]): Promise<readonly Address[]> {
+  const answers = await Promise.all(addresses.map((address) => observeHost(hosts, address)));
+  return answers.flatMap((answer) =>
+    answer.kind === 'unknown' && answer.obstacle === 'no-answer' ? [answer.address] : [],
+  );
 }
 
 export function targetOn(hosts: ClusterHosts, address: Address): ActionTarget {
@@ -94,13 +100,14 @@ function stopSurvivors({ hosts, recovery: { survivors, leftOut } }: HostWork): P
 }
 
 async function replaceFiles(
-  { hosts, plan, recovery, targets }: HostWork,
+  { hosts, plan, recovery, targets, context }: HostWork,
   { library, stamp, limitMs }: NewData,
 ): Promise<Outcome> {
   const servers = { ensemble: plan.to, observers: plan.observers?.to ?? [], survivors: recovery.survivors };
-  const ownership = await ownershipOn(hosts, recovery.survivors);
+  const reading = { ...hosts, transport: patientTransport(hosts.transport, context) };
+  const ownership = await ownershipOn(reading, recovery.survivors);
   return onEachHost(targets, async (address) => {
-    const target = targetOn(hosts, address);
+    const target = targetOn(reading, address);
     const prepared = await prepareFiles(
       target,
       recoveredList(target, servers),

@@ -1,5 +1,6 @@
 // The zoo.cfg of a server after a recovery.
 
+import { failed } from '../../../engine/contract/outcome.js';
 import { type Address, type Ensemble, idOf } from '../../../model/ensemble.js';
 import { firstStartFiles, type ListOfServer } from '../actions/prepare-files.js';
 import type { ActionTarget } from '../actions/run-script.js';
@@ -35,6 +36,9 @@ export function recoveredFiles(
   const models = [...survivors.map((address) => ({ id: 0, address })), ...ensemble];
   return async (ownId) => {
     const own = await observeHost(hosts, host.address);
+    // A silent survivor would get the settings of another one.
+    if (own.kind === 'unknown' && own.obstacle === 'no-answer')
+      return failed(own.reason, `check that commands reach ${host.address}`);
     const hasList = own.kind === 'observed' && (own.ensemble ?? []).length > 0;
     // After the loss of its disk, a member has its zoo.cfg, but no myid that tells its own line.
     const lostId = own.kind === 'observed' && own.serverId === null && ownId === 'as-in-myid';
