@@ -1,7 +1,7 @@
 // Copies the snapshots and logs of the source to a folder beside the data of each server. No host needs SSH to
 // another one: the files pass through this machine. No server sees them before replace-data.sh moves them.
 
-import type { Writable } from 'node:stream';
+import { Readable, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Outcome } from '../../engine/contract/platform.js';
 import type { TaskContext } from '../../engine/contract/task.js';
@@ -22,7 +22,7 @@ import { hostScript } from '../read/host-script.js';
 import { knownServer } from '../site.js';
 import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
 import { PosixChecksum } from './posix-checksum.js';
-import { readOnHost, sourceFacts, readPart } from './read-sources.js';
+import { readOnHost, type ReadSource, sourceFacts, readPart } from './read-sources.js';
 import { type Sent, streamFile } from './stream-file.js';
 
 const beginCopyFile = shellFile(new URL('./shell/begin-copy.sh', import.meta.url));
@@ -42,12 +42,21 @@ export function diskWorkLimitMs(bytes: number): number {
 }
 
 /** The source with its files. `backup` is null for a folder or an archive on this machine. Its `script` defines `file_part`. */
-interface OpenSource {
+export interface OpenSource {
   readonly kind: 'open';
-  readonly content: DiskContent;
+  readonly content: ReadSource<DiskFiles>;
   readonly backup: { readonly host: Address; readonly script: (part: FilePart) => ShellPart } | null;
   readonly send: (part: FilePart, output: Writable, signal: AbortSignal) => Promise<Sent>;
 }
+
+/** Makes one more log that all targets get beside the files of `source`. `bytes`: the whole file, with its header. */
+export type FurtherLog = (
+  source: DiskContent & { readonly at: DiskFiles },
+) => Promise<
+  | { readonly kind: 'log'; readonly name: string; readonly bytes: Buffer }
+  | { readonly kind: 'none' }
+  | Exclude<Outcome, { readonly kind: 'done' }>
+>;
 
 /** Safe to repeat: a repetition copies all files again. */
 export async function copyData(
@@ -55,6 +64,7 @@ export async function copyData(
   source: RecoverySource,
   targets: readonly Address[],
   { progress, pauseRequested, outputs }: Pick<TaskContext, 'progress' | 'pauseRequested' | 'outputs'>,
+  furtherLog: FurtherLog,
 ): Promise<Outcome> {
   const [opened, begun] = await Promise.all([
     openSource(hosts, source, outputs.recoveryChoice === undefined ? null : hosts.run),
@@ -76,6 +86,8 @@ export async function copyData(
     const reason = `${recoverySourceWords(source)} no longer ends with the transaction ${source.last.zxid}`;
     return failed(reason, 'find out who has changed these files');
   }
+  const further = await furtherLog(opened.content);
+  if (further.kind !== 'log' && further.kind !== 'none') return further;
   const total = Math.ceil(partBytes(needed) / 1024 ** 2);
   let copiedBytes = 0;
   let shown = -1;
@@ -96,6 +108,18 @@ export async function copyData(
     if (!sent.checksum.endsWith(` ${partBytes([part]) + (kind === 'log' ? logHeader.length : 0)}`))
       return failed(`${name} of ${recoverySourceWords(source)} can't be read to its end`, 'check that disk');
     checksums.push(`${name} ${sent.checksum}`);
+  }
+  if (further.kind === 'log') {
+    const { name, bytes } = further;
+    const stored = await onEachHost(targets, (address) =>
+      runOn(hosts, address, receiveFile({ new_name: name, source: 'cat' }), {
+        input: Readable.from([bytes]),
+      }),
+    );
+    if (stored.kind !== 'done') return stored;
+    const checksum = new PosixChecksum();
+    checksum.add(bytes);
+    checksums.push(`${name} ${checksum.text()}`);
   }
   progress({ kind: 'note', text: 'comparing the checksums, and waiting for the disks' });
   const limitMs = diskWorkLimitMs(copiedBytes);
@@ -151,12 +175,12 @@ async function copyFile(
 }
 
 /** `kept`: the backup that this run has made of each disk, and that outlasts its replacement. Null before the stop. */
-async function openSource(
+export async function openSource(
   hosts: RecoveryHosts,
   source: RecoverySource,
   kept: string | null,
-): Promise<OpenSource | Outcome> {
-  const unreadable = (reason: string): Outcome =>
+): Promise<OpenSource | Exclude<Outcome, { readonly kind: 'done' }>> {
+  const unreadable = (reason: string): Exclude<Outcome, { readonly kind: 'done' }> =>
     failed(`${recoverySourceWords(source)} can't be read: ${reason}`, 'correct the cause');
   if ('path' in source) {
     const disk = await broughtDisk(source.path, hosts.signal, hosts.say);

@@ -118,7 +118,8 @@ function keepDisks({ hosts, recovery }: SiteWork): Promise<Outcome> {
 }
 
 function copySource({ hosts, recovery, targets, context }: SiteWork): Promise<Outcome> {
-  return copyData(hosts, context.outputs.recoveryChoice?.source ?? recovery.source, targets, context);
+  const source = context.outputs.recoveryChoice?.source ?? recovery.source;
+  return copyData(hosts, source, targets, context, () => Promise.resolve({ kind: 'none' }));
 }
 
 function replaceData(site: RecoverySite, work: SiteWork): Promise<Outcome> {
