@@ -78,6 +78,19 @@ export function recordedZxid(tail: Buffer): bigint | null {
   return zxid > 0n ? zxid : null;
 }
 
+/** What follows the first seal. The settings of a server decide what it writes there, and what it expects. */
+export interface SnapshotParts {
+  readonly hasDigest: boolean;
+  readonly hasLastZxid: boolean;
+}
+
+/** Reads to the end of the snapshot. `window` is at its first seal. */
+export async function snapshotParts(window: ByteWindow): Promise<SnapshotParts> {
+  await window.hold(snapshotTailBytes + 1);
+  const [bytes, ofZxid] = [window.held - sealBytes, zxidPartBytes + sealBytes];
+  return { hasDigest: bytes > ofZxid, hasLastZxid: bytes === ofZxid || window.held === snapshotTailBytes };
+}
+
 /** The content of the snapshot with this name. Its ending names the compression (`SnapStream.getStreamMode`). */
 export function uncompressed(name: string, chunks: AsyncIterable<Buffer>): AsyncIterable<Buffer> {
   if (name.endsWith('.snappy')) return snappyBlocks(chunks);

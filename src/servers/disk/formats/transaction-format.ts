@@ -1,0 +1,138 @@
+// What a transaction does to znodes (`zookeeper.jute`, the same from 3.4 to 3.10).
+
+import { transactionHeaderBytes, transactionType } from './log-format.js';
+
+/** From `ZooDefs.OpCode`. */
+export const transactionTypes = {
+  closeSession: -11,
+  createSession: -10,
+  error: -1,
+  create: 1,
+  delete: 2,
+  setData: 5,
+  setAcl: 7,
+  multi: 14,
+  create2: 15,
+  reconfig: 16,
+  createContainer: 19,
+  deleteContainer: 20,
+  createTtl: 21,
+} as const;
+
+/** `permissions`: the bits of `ZooDefs.Perms`. The id of the scheme `digest` is the hash of a password. */
+export interface AclEntry {
+  readonly permissions: number;
+  readonly scheme: string;
+  readonly id: string;
+}
+
+/** One write of a transaction. `data` and `acl` are parts of its bytes: see {@link aclIn}. */
+export type Operation = { readonly type: number; readonly path: string } & (
+  | {
+      readonly kind: 'create';
+      readonly data: Buffer;
+      readonly acl: Buffer;
+      /** A number is a time to live, in ms. */
+      readonly life: 'persistent' | 'ephemeral' | 'container' | bigint;
+      readonly parentCversion: number;
+    }
+  | { readonly kind: 'delete' }
+  | { readonly kind: 'setData'; readonly data: Buffer; readonly version: number }
+  | { readonly kind: 'setAcl'; readonly acl: Buffer; readonly version: number }
+);
+
+/** Reads the fields of a record in their order. Throws a `RangeError` at its end. */
+class Fields {
+  at = 0;
+  readonly #bytes: Buffer;
+
+  constructor(bytes: Buffer) {
+    this.#bytes = bytes;
+  }
+
+  flag(): boolean {
+    return this.#bytes.readUInt8(this.at++) !== 0;
+  }
+
+  int(): number {
+    return this.#bytes.readInt32BE((this.at += 4) - 4);
+  }
+
+  long(): bigint {
+    return this.#bytes.readBigInt64BE((this.at += 8) - 8);
+  }
+
+  buffer(): Buffer {
+    const length = Math.max(0, this.int());
+    return this.#bytes.subarray(this.at, (this.at += length));
+  }
+
+  /** The root is the empty path, as in a snapshot. */
+  path(): string {
+    const path = this.buffer().toString();
+    return path === '/' ? '' : path;
+  }
+
+  acl(): Buffer {
+    const from = this.at;
+    for (let left = this.int(); left > 0; left -= 1) void [this.int(), this.buffer(), this.buffer()];
+    return this.#bytes.subarray(from, this.at);
+  }
+}
+
+/** The entries of a stored access list. */
+export function aclIn(bytes: Buffer): readonly AclEntry[] {
+  const fields = new Fields(bytes);
+  return Array.from({ length: Math.max(0, fields.int()) }, () => ({
+    permissions: fields.int(),
+    scheme: fields.buffer().toString(),
+    id: fields.buffer().toString(),
+  }));
+}
+
+/** Empty for a transaction of another type, for a refused `multi`, and for one of a version before 3.4. */
+export function operationsIn(content: Buffer): readonly Operation[] {
+  try {
+    return operationsOf(transactionType(content), new Fields(content.subarray(transactionHeaderBytes)));
+  } catch (error) {
+    if (error instanceof RangeError) return [];
+    throw error;
+  }
+}
+
+function operationsOf(type: number, body: Fields): readonly Operation[] {
+  switch (type) {
+    case transactionTypes.create:
+    case transactionTypes.create2: {
+      const [path, data, acl] = [body.path(), body.buffer(), body.acl()];
+      const life = body.flag() ? 'ephemeral' : 'persistent';
+      return [{ kind: 'create', type, path, data, acl, life, parentCversion: body.int() }];
+    }
+    case transactionTypes.createContainer:
+    case transactionTypes.createTtl: {
+      const [path, data, acl, parentCversion] = [body.path(), body.buffer(), body.acl(), body.int()];
+      const life = type === transactionTypes.createTtl ? body.long() : 'container';
+      return [{ kind: 'create', type, path, data, acl, life, parentCversion }];
+    }
+    case transactionTypes.delete:
+    case transactionTypes.deleteContainer:
+      return [{ kind: 'delete', type, path: body.path() }];
+    case transactionTypes.setData:
+      return [{ kind: 'setData', type, path: body.path(), data: body.buffer(), version: body.int() }];
+    case transactionTypes.setAcl:
+      return [{ kind: 'setAcl', type, path: body.path(), acl: body.acl(), version: body.int() }];
+    case transactionTypes.multi: {
+      const parts: (readonly [number, Fields])[] = [];
+      for (let left = body.int(); left > 0; left -= 1) parts.push([body.int(), new Fields(body.buffer())]);
+      const isRefused = parts.some(([one]) => one === transactionTypes.error);
+      return isRefused ? [] : parts.flatMap((part) => operationsOf(...part));
+    }
+    default:
+      return [];
+  }
+}
+
+/** The root is the empty path. */
+export function parentPath(path: string): string {
+  return path.slice(0, Math.max(0, path.lastIndexOf('/')));
+}
