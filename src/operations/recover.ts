@@ -45,6 +45,7 @@ export function recover(options: RecoverOptions, operator: Operator = {}): Promi
       ...lostHostsOf(fields, names),
       source: sourceOf(fields, names),
       takesOver: fields.takeOver,
+      sessions: fields.sessions,
       overrides: [
         ...(fields.allowDamagedSource ? (['--allow-damaged-source'] as const) : []),
         ...(fields.ignoreLogs ? (['--ignore-logs'] as const) : []),

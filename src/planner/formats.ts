@@ -67,6 +67,12 @@ const features: readonly Feature[] = [
   // An earlier release would evict the pods.
   { version: 9, name: '`keepsPods`', isIn: keepsPods },
   { version: 9, name: '`halfDone` on pods', isIn: (plan) => hasPods(plan) && plan.halfDone !== undefined },
+  // An earlier release would keep them.
+  {
+    version: 10,
+    name: 'the end of all sessions',
+    isIn: (plan) => recoveriesIn(plan).some(({ sessions }) => sessions?.kind === 'end'),
+  },
 ];
 
 /** The plan in the oldest version that has all its features. */

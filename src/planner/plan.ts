@@ -284,6 +284,7 @@ export const planSchema = z.object({
     'succession.plan/7',
     'succession.plan/8',
     'succession.plan/9',
+    'succession.plan/10',
   ]),
   createdBy: z.string(),
   /** The name in the cluster file. Null for a plan without one. */

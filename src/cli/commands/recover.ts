@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import type { AnnotatedPlan, Confirmation, Review } from '../../operations/operator.js';
 import { recover } from '../../operations/recover.js';
@@ -31,6 +31,7 @@ interface RecoverCommandOptions extends NotifyOptions {
   readonly fromFile?: string;
   readonly before?: string;
   readonly beforeDelete?: string;
+  readonly sessions?: 'end' | 'keep';
   readonly takeOver: readonly string[];
   readonly allowDamagedSource?: true;
   readonly ignoreLogs?: true;
@@ -61,6 +62,12 @@ export function recoverCommand(program: Program): Command {
       'use only the transactions before it; default time zone: that of this machine',
     )
     .option('--before-delete <znode>', 'use only the transactions before the last deletion of this subtree')
+    .addOption(
+      new Option(
+        '--sessions <what>',
+        'end or keep the sessions of clients; default: end them if the data go back in time',
+      ).choices(['end', 'keep']),
+    )
     .addOption(repeatable('--take-over <run>', 'replace an unfinished recovery that another machine began'))
     .option(
       '--allow-damaged-source',
@@ -107,7 +114,7 @@ export function recoverCommand(program: Program): Command {
           terminal.err(`${documentText(documentOf(review, null), palette, terminal.size().columns)}\n`);
         return promptForConsent(terminal, review, options, confirmedCommand(self, review.cluster));
       };
-      const { cluster, gone, replace, takeOver, dryRun, notifyCommand, notifyUrl } = options;
+      const { cluster, gone, replace, takeOver, sessions, dryRun, notifyCommand, notifyUrl } = options;
       const {
         fromDisk,
         fromBackup,
@@ -119,7 +126,7 @@ export function recoverCommand(program: Program): Command {
         ignoreLogs,
       } = options;
       const source = { fromDisk, fromBackup, fromFolder, fromFile, before, beforeDelete, allowDamagedSource };
-      const wanted = { cluster, gone, replace, takeOver, ignoreLogs, dryRun, ...source };
+      const wanted = { cluster, gone, replace, takeOver, sessions, ignoreLogs, dryRun, ...source };
       const request = { ...wanted, notifyCommand, notifyUrl, home: context.home, signal };
       const outcome = unlessFailed(context, await recover(request, { ...operator, confirm }));
       if (outcome.kind === 'declined') throw declinedError();

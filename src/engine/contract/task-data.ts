@@ -4,7 +4,11 @@ import * as z from 'zod';
 import { clientSessionsSchema } from './client-sessions.js';
 import { formerClientsSchema } from './connected-clients.js';
 import { agentsProgressSchema, dcosOutputsSchema } from './task-data-dcos.js';
-import { dataComparisonSchema, recoveryChoiceSchema } from '../../planner/recovery/recovery.js';
+import {
+  dataComparisonSchema,
+  endedSessionsSchema,
+  recoveryChoiceSchema,
+} from '../../planner/recovery/recovery.js';
 import { mesosLogFateSchema } from '../../planner/recovery/mesos-logs.js';
 
 const address = z.string().min(1);
@@ -93,6 +97,8 @@ export const taskOutputsSchema = z.object({
   authorityKey,
   /** The data and the epoch that a recovery gives to all servers. */
   recoveryChoice: recoveryChoiceSchema.optional(),
+  /** The sessions that the data of a recovery end. */
+  endedSessions: endedSessionsSchema.optional(),
   /** What a recovery does with the logs of the stopped Mesos masters. */
   mesosLogs: z.array(mesosLogFateSchema).readonly().optional(),
   /** The sessions of applications at the last count. */

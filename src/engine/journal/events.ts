@@ -183,6 +183,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
       'succession.journal/7',
       'succession.journal/8',
       'succession.journal/9',
+      'succession.journal/10',
     ]),
     version: z.string(),
     run: z.string(),

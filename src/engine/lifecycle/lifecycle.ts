@@ -222,6 +222,7 @@ const journalVersions = {
   'succession.plan/7': 'succession.journal/7',
   'succession.plan/8': 'succession.journal/8',
   'succession.plan/9': 'succession.journal/9',
+  'succession.plan/10': 'succession.journal/10',
 } as const;
 
 export function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {

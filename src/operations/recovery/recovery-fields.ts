@@ -31,6 +31,8 @@ export const recoveryFields = {
   before: lineSchema.optional(),
   /** The path of a znode. Only the transactions before the last deletion of its subtree count. */
   beforeDelete: lineSchema.optional(),
+  /** What becomes of the sessions in the data. Default: `end` if writes are known to be given up, otherwise `keep`. */
+  sessions: z.enum(['end', 'keep']).optional(),
   /** Unfinished recoveries of other machines that will not continue. */
   takeOver: z.array(runNameSchema).readonly().default([]),
   /** Accept a source that lacks transactions, or that could not be read to its end. The consent to the plan does not. */

@@ -46,6 +46,7 @@ export function recoveryDocument(
         source.integrity?.kind === 'whole'
           ? ' All checksums are right, and no zxid up to it is missing.'
           : '',
+        recovery.znodes === undefined ? '' : ` The tree has ${countWords(recovery.znodes, 'znode')} then.`,
       ]),
       paragraph([span('bad', 'Writes can be lost'), `: ${lossSentences(plan, recovery).join(' ')}`]),
       list([...aheadWarnings(recovery), ...damageSentences(recovery), ...replaced, ...notes]),
@@ -68,7 +69,7 @@ export function recoveryDocument(
         ),
       ),
       ...recoveredMastersSection(recovery),
-      ...section('What clients will see', list(clientSentences(plan))),
+      ...section('What clients will see', list(clientSentences(plan, recovery))),
       ...section('What must never start again', list(neverStartSentences(recovery))),
       ...(next === null ? [] : section(next.purpose, verbatim([next.command]))),
     ],

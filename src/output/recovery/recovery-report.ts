@@ -46,7 +46,7 @@ export function recoverySections(report: RunReport): readonly Section[] {
           list(damageSentences(choice)),
         )),
     ...(hasReplaced ? recoveredMastersSection({ mesosLogs }) : []),
-    ...(hasReplaced ? section('What clients see', list(clientSentences(report))) : []),
+    ...(hasReplaced ? section('What clients see', list(clientSentences(report, recovery))) : []),
     ...(hasReplaced ? section('What must never start again', list(neverStartSentences(recovery))) : []),
   ];
 }
@@ -114,9 +114,16 @@ function dataAnswer(report: ReportBody, recovery: Recovery): Answer {
   const probe = lost === 0 ? '' : ` Of the writes since the start of the servers, ${lost} are missing.`;
   return {
     text: `${isDisputed(report) ? 'In doubt, but copied' : 'Kept'} up to transaction ${transactionWords(source.last)}`,
-    more: `The data are those of ${recoverySourceWords(source)}. ${later}${probe} ${checkedWords(report, source)}${kept}`,
+    more: `The data are those of ${recoverySourceWords(source)}. ${later}${endedWords(report)}${probe} ${checkedWords(report, source)}${kept}`,
     tone: lost === 0 && !isDisputed(report) ? 'warn' : 'bad',
   };
+}
+
+function endedWords({ tasks }: ReportBody): string {
+  const ended = tasks.findLast(({ outputs }) => outputs.endedSessions !== undefined)?.outputs.endedSessions;
+  return ended === undefined
+    ? ''
+    : ` The recovery has ended ${countWords(ended.sessions, 'session')}, with ${countWords(ended.ephemerals, 'ephemeral znode')}.`;
 }
 
 /** Whether the comparison after the start has failed, also if the operator has ignored that. */

@@ -6,6 +6,7 @@ import { formatList } from '../../model/wording.js';
 import { isLaterZxid, newestZxidOf } from '../../planner/recovery/choose-disk.js';
 import type { Disk, Recovery } from '../../planner/recovery/recovery.js';
 import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
+import { givesUpWrites } from '../../planner/recovery/sessions.js';
 import { clientWords } from '../plan/wording.js';
 
 /** The members before and after a recovery. */
@@ -59,18 +60,33 @@ function givenUpWords(kept: string, newest: string | null): string {
 }
 
 /** What clients will see, one or two sentences each. */
-export function clientSentences({ from, to }: Members): readonly string[] {
+export function clientSentences({ from, to }: Members, recovery: Recovery): readonly string[] {
   const addresses = clientWords(missingFrom(from, to), missingFrom(to, from));
   return [
+    sessionWords(recovery),
     'A znode can have an older value than a client has read, and sequence numbers can be given out again. Restart clients that cache data, hold locks or elect leaders.',
-    'Sessions that began after the last transaction have expired. Ephemeral znodes in the data stay until their sessions time out.',
-    ...(to.length === 1
+    ...(recovery.sessions?.because === 'goes-back' || givesUpWrites(recovery) ? stepBackSentences : []),
+    ...(to.length === 1 && recovery.sessions?.kind !== 'end'
       ? [
           'A single server can run standalone, and then has no new epoch: it refuses a client that has seen a later transaction, until that client restarts.',
         ]
       : []),
     ...(addresses === null ? [] : [addresses]),
   ];
+}
+
+const stepBackSentences = [
+  'Applications act on the old values, and undoing this recovery does not undo that. For example, Kafka deletes messages by a former retention. If you can, stop them first, and check their settings before they start.',
+  'Kafka: after the recovery, stop all brokers, and only then start them. A rolling restart is not enough, because brokers ignore a controller whose epoch has gone back.',
+];
+
+function sessionWords(recovery: Recovery): string {
+  if (recovery.sessions?.kind === 'end')
+    return 'All sessions end before any server starts, and their ephemeral znodes are deleted. Each client learns that its session has expired when it connects again, and has then lost its locks.';
+  const kept = 'The sessions in the data live on, with their ephemeral znodes. Later ones have expired.';
+  return givesUpWrites(recovery)
+    ? `${kept} Nothing tells a running client that the tree has gone back, so two can hold one lock. Stop all clients before the recovery.`
+    : `${kept} If writes are lost, two clients can hold one lock: --sessions end prevents that, and costs each client its session.`;
 }
 
 /** The servers that must never start again. Empty if there are none. */

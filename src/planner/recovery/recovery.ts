@@ -145,10 +145,31 @@ export type SourcePlace = RecoverySource extends infer Source
     : never
   : never;
 
+/** What becomes of the sessions in the data. `asked`: by `--sessions`. `goes-back`: writes are known to be given up. */
+const sessionChoiceSchema = z.object({
+  kind: z.enum(['end', 'keep']),
+  because: z.enum(['asked', 'goes-back', 'current']),
+});
+export type SessionChoice = Readonly<z.infer<typeof sessionChoiceSchema>>;
+
+/** What the log that ends the sessions does. */
+export const endedSessionsSchema = z.object({
+  sessions: count,
+  ephemerals: count,
+  lastZxid: zxidSchema,
+  /** That of the tree after this log. Null: the source has recorded none, or another one than its files give. */
+  digest,
+});
+export type EndedSessions = Readonly<z.infer<typeof endedSessionsSchema>>;
+
 export const recoverySchema = z.object({
   source: recoverySourceSchema,
   /** Absent: the source has no manifest. */
   origin: backupOriginSchema.optional(),
+  /** A plan that ends them has the schema `succession.plan/10`. Absent up to 0.4.0, which kept them. */
+  sessions: sessionChoiceSchema.optional(),
+  /** In the source, as `srvr` counts them. Absent: its tree was not read. */
+  znodes: count.optional(),
   /** All hosts of `--gone`. Unlike `Plan.gone`, they can be observers, or new members of an unfinished run. */
   gone: addresses,
   /** The hosts that answer, and have or had a server of this ensemble. The run stops all of them. */

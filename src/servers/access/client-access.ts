@@ -47,11 +47,35 @@ async function load(cluster: Site, connector: () => Connector): Promise<ClientAc
 
 async function saslLogin({ saslFile, kerberos }: Security): Promise<ClientAccess['sasl']> {
   if (kerberos !== undefined) return kerberosLogin(kerberos);
-  if (saslFile === undefined) return null;
+  return saslFile === undefined ? null : digestLogin(await saslUser(saslFile));
+}
+
+async function saslUser(saslFile: string): Promise<{ readonly name: string; readonly password: string }> {
   const [, name, password] = /^([^:]+):(.+)$/.exec(await readPasswordFile(saslFile)) ?? [];
   if (name === undefined || password === undefined)
     throw new Error(`${saslFile} does not hold one line NAME:PASSWORD`);
-  return digestLogin({ name, password });
+  return { name, password };
+}
+
+/** Who we are for an access list. Secret. */
+export interface OwnLogin {
+  /** `NAME:PASSWORD`. */
+  readonly digest: string | null;
+  /** The user or the Kerberos principal. */
+  readonly sasl: string | null;
+  readonly hasCertificate: boolean;
+}
+
+/** A file that can't be read gives no login. The first connection reports why. */
+export async function ownLogin(cluster: Site): Promise<OwnLogin> {
+  const { saslFile, kerberos, certificateFile } = cluster.security ?? {};
+  const credentials = await credentialsFor(cluster);
+  const user = saslFile === undefined ? null : await saslUser(saslFile).catch(() => null);
+  return {
+    digest: credentials.kind === 'given' ? credentials.text : null,
+    sasl: kerberos?.principal ?? user?.name ?? null,
+    hasCertificate: certificateFile !== undefined,
+  };
 }
 
 /** Null: clients connect without TLS. Rejects with the file that can't be used, and the command that converts it. */

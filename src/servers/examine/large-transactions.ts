@@ -11,9 +11,10 @@ export function bufferBytesOf(settings: ReadonlyMap<string, string>): number {
   return Number(settings.get('jute.maxbuffer')) || usualBufferBytes;
 }
 
-/** `BinaryInputArchive.checkLength`: from 3.5.7, a server reads records of twice `jute.maxbuffer`. */
+/** `BinaryInputArchive.checkLength`: from 3.4.6, a server reads 1024 bytes more than `jute.maxbuffer`, and from 3.5.7 twice as much. */
 export function transactionLimit(settings: ReadonlyMap<string, string>, version: string | null): number {
   const bufferBytes = bufferBytesOf(settings);
+  if (version !== null && compareVersions(version, '3.4.6') < 0) return bufferBytes;
   const hasExtraSize = version === null || compareVersions(version, '3.5.7') >= 0;
   const extraBytes = hasExtraSize ? Number(settings.get('jute.maxbuffer.extrasize')) || bufferBytes : 0;
   return bufferBytes + Math.max(1024, extraBytes);

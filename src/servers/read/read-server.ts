@@ -110,7 +110,8 @@ export function effectiveSettings(
       /^-D(?:zookeeper\.|(?=jute\.|java\.security\.))([^=]+)=([^]*)$/.exec(option) ?? [];
     return name === undefined ? [] : [[name, value] as const];
   });
-  return new Map([...ofOptions, ...zooCfg]);
+  // In zoo.cfg, it sets `zookeeper.jute.maxbuffer`, which nothing reads.
+  return new Map([...ofOptions, ...[...zooCfg].filter(([key]) => key !== 'jute.maxbuffer')]);
 }
 
 /** Whether a setting of the member is `true`. */

@@ -1,6 +1,6 @@
 // Whether a host or a pod can take the data of a recovery, and start with them. Pure.
 
-import { type HostProblem, hostHint, hostFault } from '../../engine/contract/host-problem.js';
+import { type HostProblem, hostFault } from '../../engine/contract/host-problem.js';
 import { trustsEmptyKey } from '../../model/change/release-notes.js';
 import { compareVersions, needsSnapshotSince } from '../../model/change/upgrade.js';
 import type { Address } from '../../model/ensemble.js';
@@ -81,22 +81,17 @@ export function lacksSnapshot(
   return [hostFault(address, seen, remedy)];
 }
 
-/** The errors in the log of a stopped server that would keep it down with these data too, and a hint about their size. */
+/** The errors in the log of a stopped server that would keep it down with these data too. */
 export function lastingCauses(
   { cluster }: SiteHosts,
   {
     content: { longestBytes },
     ignoresLogs,
   }: { readonly content: DiskContent; readonly ignoresLogs: boolean },
-): { readonly causes: typeof causesBeyondData; readonly hints: readonly HostProblem[] } {
+): typeof causesBeyondData {
   const isLarge = longestBytes > transactionLimit(new Map(), cluster.zookeeper.version);
   const ofSource = { ...largeTransaction, remedy: () => largeTransactionRemedy(longestBytes) };
-  const seen = `has a transaction of ${longestBytes} bytes`;
-  const remedy = `a server loads it only with the option -Djute.maxbuffer=${longestBytes} or more`;
-  return {
-    causes: ignoresLogs ? [] : [...causesBeyondData, ...(isLarge ? [ofSource] : [])],
-    hints: isLarge ? [hostHint('The source', seen, remedy)] : [],
-  };
+  return ignoresLogs ? [] : [...causesBeyondData, ...(isLarge ? [ofSource] : [])];
 }
 
 /** A server logs the error that ends it several times, and its service manager adds some lines. */

@@ -4,12 +4,12 @@
 // reconfigEnabled, a leader serves the list that it has loaded, and Curator's clients then move to those servers. No client may
 // write that znode. So all servers get one more log, with one transaction that empties it. No digest covers that znode.
 
+import { encodeBytes, encodeInt, encodeLong, encodeText } from '../../clients/zookeeper/jute.js';
 import { configurationNode } from '../../clients/zookeeper/reconfigure.js';
 import { compareVersions } from '../../model/change/upgrade.js';
 import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
-import { logWithRecord, digestVersion } from '../disk/formats/log-format.js';
-
-const setData = 5;
+import { logWithRecords, digestVersion, transactionHeader } from '../disk/formats/log-format.js';
+import { transactionTypes } from '../disk/formats/transaction-format.js';
 
 interface ClearingLog {
   readonly zxid: bigint;
@@ -21,27 +21,18 @@ export function clearingZxid(version: string, { source, epoch }: RecoveryChoice)
   return 'path' in source && compareVersions(version, '3.5.0') >= 0 ? (BigInt(epoch) << 32n) + 1n : null;
 }
 
+/** `digest`: that of the tree before this log, if it is known. */
 export function clearingLog(
   version: string,
-  { observedAt }: Recovery,
+  { observedAt: at }: Recovery,
   choice: RecoveryChoice,
+  digest: string | null,
 ): ClearingLog | null {
   const zxid = clearingZxid(version, choice);
   if (zxid === null) return null;
-  const digest = choice.source.integrity?.digest ?? null;
-  const header = [long(0n), int(0), long(zxid), long(BigInt(Math.round(observedAt))), int(setData)];
+  const header = transactionHeader({ session: 0n, zxid, at, type: transactionTypes.setData });
   // No data, and the version -1 that a server gives this znode.
-  const body = [int(configurationNode.length), Buffer.from(configurationNode), int(0), int(-1)];
-  const ending = digest === null ? [] : [int(digestVersion), long(BigInt(digest))];
-  return { zxid, bytes: logWithRecord(Buffer.concat([...header, ...body, ...ending])) };
-}
-
-function int(value: number): Buffer {
-  return long(BigInt(value)).subarray(4);
-}
-
-function long(value: bigint): Buffer {
-  const bytes = Buffer.alloc(8);
-  bytes.writeBigInt64BE(value);
-  return bytes;
+  const body = [encodeText(configurationNode), encodeBytes(Buffer.alloc(0)), encodeInt(-1)];
+  const ending = digest === null ? [] : [encodeInt(digestVersion), encodeLong(BigInt(digest))];
+  return { zxid, bytes: logWithRecords([Buffer.concat([header, ...body, ...ending])]) };
 }

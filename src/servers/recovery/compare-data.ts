@@ -47,7 +47,7 @@ export async function compareRecoveredData(
     };
   }
   const [withSource, examined] = await Promise.all([
-    compareWithSource({ cluster, transport, signal }, choice, services),
+    compareWithSource({ cluster, transport, signal }, choice, context.outputs, services),
     servers.length === 1 ? null : platform.examine({ depth: 'quick', members: servers }, signal),
   ]);
   const { findings = [], dataCompared = 'nothing' } = examined?.checks ?? {};

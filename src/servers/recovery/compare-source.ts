@@ -1,6 +1,8 @@
 // Compares the tree that the recovered servers have loaded with the digest that the source has recorded for its last
-// transaction. Equal servers prove nothing about that, because they have got equal copies.
+// transaction, less the ephemeral znodes that the recovery has ended. Equal servers prove nothing about that, because they
+// have got equal copies.
 
+import type { TaskOutputs } from '../../engine/contract/task-data.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { RecoveryChoice, SourceComparison } from '../../planner/recovery/recovery.js';
 import { hostDisk } from '../disk/host-disk.js';
@@ -10,19 +12,30 @@ import { diskOwnerOf } from '../read/disk-site.js';
 import { knownServer, type SiteHosts } from '../site.js';
 import { clearingZxid } from './clear-config.js';
 
+/** The digest of the tree that the servers must load. Null: it is not known. */
+export function expectedDigest(
+  { source }: RecoveryChoice,
+  { endedSessions }: Pick<TaskOutputs, 'endedSessions'>,
+): string | null {
+  return endedSessions === undefined ? (source.integrity?.digest ?? null) : endedSessions.digest;
+}
+
 /** `services`: the recovered servers, which all serve. Read-only. */
 export async function compareWithSource(
   hosts: SiteHosts,
   choice: RecoveryChoice,
+  outputs: Pick<TaskOutputs, 'endedSessions'>,
   services: readonly ServiceObservation[],
 ): Promise<SourceComparison> {
   const { source, epoch } = choice;
-  const last = clearingZxid(hosts.cluster.zookeeper.version, choice) ?? BigInt(source.last.zxid);
-  const recorded = source.integrity?.digest ?? null;
-  if (recorded === null) return { kind: 'not-compared', because: 'no-digest' };
+  const last =
+    clearingZxid(hosts.cluster.zookeeper.version, choice) ??
+    BigInt(outputs.endedSessions?.lastZxid ?? source.last.zxid);
+  const expected = expectedDigest(choice, outputs);
+  if ((source.integrity?.digest ?? null) === null) return { kind: 'not-compared', because: 'no-digest' };
   const leader = services.find(({ mode }) => mode === 'leader' || mode === 'standalone');
-  const served = leader ? await firstDigestOn(hosts, leader.address, last, epoch) : null;
-  if (served !== null) return { kind: served === recorded ? 'equal' : 'differs', by: 'first-transaction' };
+  const served = leader && expected !== null ? await firstDigestOn(hosts, leader.address, last, epoch) : null;
+  if (served !== null) return { kind: served === expected ? 'equal' : 'differs', by: 'first-transaction' };
   // While a server loads a log, it compares its tree with the digest in each transaction (`DataTree.compareDigest`).
   const counts = services.flatMap(({ digestMismatches }) => digestMismatches ?? []);
   if (counts.length === 0) return { kind: 'not-compared', because: 'not-reported' };

@@ -29,7 +29,7 @@ export interface SourceCandidate {
 export interface FoundSource {
   readonly kind: 'found';
   readonly source: RecoverySource;
-  readonly content: DiskContent;
+  readonly content: DiskContent & { readonly at: DiskFiles };
   readonly notes: readonly string[];
 }
 
@@ -66,7 +66,7 @@ export async function findMoment(
       kind: 'found',
       source: { ...place, ...facts, before: zxidText(zxid), cut },
       // Clients have seen the epochs after the cut too.
-      content: { ...content, highestEpoch },
+      content: { ...content, highestEpoch, at },
       notes: doubt === null ? notes : [...notes, doubt],
     };
     if (doubt === null && content.damage === null) return found;

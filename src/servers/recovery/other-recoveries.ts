@@ -20,13 +20,18 @@ import {
 import type { RecoverySite } from './recovery-site.js';
 
 /** The request that has led to this plan. */
-export function requestOf(plan: Plan, { gone, source }: Recovery, clusterFile: string): RecoveryRequest {
+export function requestOf(
+  plan: Plan,
+  { gone, source, sessions }: Recovery,
+  clusterFile: string,
+): RecoveryRequest {
   return {
     clusterFile,
     gone,
     replacements: replacementsIn(plan),
     source: wantedSourceOf(source),
     takesOver: [],
+    ...(sessions?.because === 'asked' && { sessions: sessions.kind }),
     overrides: [],
   };
 }
@@ -41,11 +46,11 @@ export async function otherRecoveries(
   const all = new Set([...recovery.survivors, ...addressesIn(plan.to, plan.observers?.to ?? [])]);
   const lost = await site.lostAmong([...all], signal);
   const first = requestOf(plan, recovery, clusterFile);
-  const command = (source: WantedSource, overrides = first.overrides): string =>
-    recoverCommandLine(withFurtherGone({ ...first, source, overrides }, lost));
+  const command = (source: WantedSource, changes: Partial<RecoveryRequest> = {}): string =>
+    recoverCommandLine(withFurtherGone({ ...first, source, ...changes }, lost));
   const condition = lost.length === 0 ? '' : `, only if ${formatList(lost)} will never return`;
-  const again = (source: WantedSource) => ({
-    command: command(source),
+  const again = (source: WantedSource, changes?: Partial<RecoveryRequest>) => ({
+    command: command(source, changes),
     purpose: `begin another recovery${condition}`,
   });
   const replacing = tasks.find(({ kind }) => kind === 'replace-data');
@@ -58,7 +63,9 @@ export async function otherRecoveries(
     'host' in recovery.source && source.kind !== 'backup'
       ? kept(recovery.source.host, source.before)
       : source;
-  const next = again(hasStarted ? { kind: 'best-disk' } : sameData);
+  // The kept disk is as current as the disk was.
+  const ofSameData = recovery.sessions?.because === 'current' ? ({ sessions: 'keep' } as const) : {};
+  const next = hasStarted ? again({ kind: 'best-disk' }) : again(sameData, ofSameData);
   // The errors of a failed start say nothing about the former data.
   const overrides = hasStarted ? (['--ignore-logs'] as const) : [];
   const loss = hasStarted ? ', and give up all writes since then' : '';
@@ -66,16 +73,16 @@ export async function otherRecoveries(
   const former = formerHolders(recovery, disks)
     .filter((host) => !lost.includes(host))
     .map((host) => ({
-      command: command(kept(host), overrides),
+      command: command(kept(host), { overrides }),
       purpose: `use the data that ${host} had before this recovery${loss}${condition}`,
     }))
-    .filter((other) => other.command !== next.command);
+    .filter((other) => other.command !== (hasStarted ? next.command : command(sameData)));
   const hasServed = tasks.some(({ kind, done }) => kind === 'compare-data' && done !== null);
   // The best disk and an undo have given the servers their former data already.
   if (!hasStarted || hasServed || source.kind === 'best-disk' || undoesUnfinished(recovery))
     return [next, ...former];
   const earlier = recovery.takesOver.map((unfinished) => ({
-    command: command({ kind: 'backup', run: unfinished, host: null }, overrides),
+    command: command({ kind: 'backup', run: unfinished, host: null }, { overrides }),
     purpose: `if the unfinished recovery ${unfinished} had replaced the data already, use those from before it${condition}`,
   }));
   const resume = offer(

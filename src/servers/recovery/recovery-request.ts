@@ -4,7 +4,7 @@ import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
 import type { Failure } from '../../engine/contract/failure.js';
 import type { Address } from '../../model/ensemble.js';
 import { typedCommand } from '../../model/shell-word.js';
-import type { Recovery, RecoverySource, PastMoment } from '../../planner/recovery/recovery.js';
+import type { Recovery, RecoverySource, PastMoment, SessionChoice } from '../../planner/recovery/recovery.js';
 import type { LostAndNew, RecoveryParts } from '../../planner/recovery/recovery-plan.js';
 
 /** The data that the operator asks for. A backup without a `host` is the best one that any host has. */
@@ -23,6 +23,8 @@ export interface RecoveryRequest {
   readonly source: WantedSource;
   /** `--take-over`: unfinished recoveries of other machines. */
   readonly takesOver: readonly string[];
+  /** `--sessions`. Absent: the source decides. */
+  readonly sessions?: SessionChoice['kind'] | undefined;
   /** The options that turn a refusal off. */
   readonly overrides: readonly ('--allow-damaged-source' | '--ignore-logs')[];
 }
@@ -105,6 +107,7 @@ export function recoverCommandLine({
   replacements,
   source,
   takesOver,
+  sessions,
   overrides,
 }: RecoveryRequest): string {
   const words = [
@@ -114,6 +117,7 @@ export function recoverCommandLine({
     sourceOptions(source),
     source.before === undefined ? [] : momentOptions(source.before),
     ...takesOver.map((run) => ['--take-over', run]),
+    sessions === undefined ? [] : ['--sessions', sessions],
     overrides,
   ];
   return typedCommand(words.flat());

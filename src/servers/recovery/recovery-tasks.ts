@@ -3,13 +3,14 @@
 // 1. Mark each host with the name of the run, so that no second recovery can change it.
 // 2. Stop all survivors. None can start again by itself.
 // 3. Keep the files of each disk, compare the disks, and journal which data all servers get.
-// 4. Copy these data beside the data of each server. Hosts get a backup or a past moment before step 2.
+// 4. Copy these data beside the data of each server, with a log that ends their sessions. Hosts get a backup or a past moment before step 2.
 // 5. Give each server the data, a much higher epoch and the new server list.
 // 6. Start the servers. All have the same data, so their order does not matter.
 
 import { failed } from '../../engine/contract/outcome.js';
 import type { Outcome } from '../../engine/contract/platform.js';
 import type { RunTasks, Task, TaskContext } from '../../engine/contract/task.js';
+import type { TaskOutputs } from '../../engine/contract/task-data.js';
 import type { TaskKind } from '../../engine/contract/task-kinds.js';
 import { addressesIn } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
@@ -17,9 +18,13 @@ import { formatList } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
 import { isUsable } from '../../planner/recovery/choose-disk.js';
 import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
+import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
 import { shellFile } from '../../remote/shell-file.js';
 import { clearingLog } from './clear-config.js';
 import { compareRecoveredData } from './compare-data.js';
+import { expectedDigest } from './compare-source.js';
+import { closingLog } from './end-sessions.js';
+import { sourceTree } from './source-tree.js';
 import { compareDisks } from './compare-disks.js';
 import { copyData, diskWorkLimitMs } from './copy-data.js';
 import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
@@ -50,7 +55,11 @@ export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery
   const ofSite = (tasks: readonly SiteTask[] = []): readonly Task[] =>
     tasks.map(({ id, kind, sentence, perform }) => ({ ...change(kind, sentence, perform), id }));
   const claim = change('claim-hosts', 'mark the hosts, so that no other recovery changes them', site.claim);
-  const copy = change('copy-data', `copy the data to ${formatList(targets)}`, copySource);
+  const copy = change(
+    'copy-data',
+    `copy the data to ${formatList(targets)}${recovery.sessions?.kind === 'end' ? ', and end all sessions in them' : ''}`,
+    copySource,
+  );
   const { source } = recovery;
   const isSourceFixed = source.kind === 'backup' || 'path' in source || source.cut !== undefined;
   const isCopiedEarly = isSourceFixed && site.copiesEarly;
@@ -117,15 +126,40 @@ function keepDisks({ hosts, recovery }: SiteWork): Promise<Outcome> {
   return onEachHost(recovery.survivors, (address) => runOn(hosts, address, keepDiskFile({}), { limitMs }));
 }
 
-function copySource({ hosts, recovery, targets, context }: SiteWork): Promise<Outcome> {
+async function copySource({
+  hosts,
+  recovery,
+  targets,
+  context,
+}: SiteWork): Promise<Outcome & { readonly outputs: TaskOutputs }> {
   const source = context.outputs.recoveryChoice?.source ?? recovery.source;
-  return copyData(hosts, source, targets, context, () => Promise.resolve({ kind: 'none' }));
+  const outputs: TaskOutputs = {};
+  const outcome = await copyData(hosts, source, targets, context, async (content) => {
+    if (recovery.sessions?.kind !== 'end') return { kind: 'none' };
+    const tree = await sourceTree(hosts, content, true);
+    if (tree.kind === 'unknown')
+      return {
+        kind: 'unknown',
+        reason: `the sessions in ${recoverySourceWords(source)} were not read: ${tree.reason}`,
+        evidence: [],
+        remedy: 'correct the cause',
+      };
+    const log = closingLog(tree, source.integrity?.digest ?? null, recovery);
+    outputs.endedSessions = log.ended;
+    return log;
+  });
+  return { ...outcome, outputs };
 }
 
 function replaceData(site: RecoverySite, work: SiteWork): Promise<Outcome> {
   const choice = choiceOf(work.context);
   const { epoch, source } = choice;
-  const added = clearingLog(site.cluster.zookeeper.version, work.recovery, choice);
+  const added = clearingLog(
+    site.cluster.zookeeper.version,
+    work.recovery,
+    choice,
+    expectedDigest(choice, work.context.outputs),
+  );
   return site.replace(work, {
     library: newDataFile({
       epoch,

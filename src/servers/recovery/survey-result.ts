@@ -22,6 +22,7 @@ import {
   type RecoveryRefusal,
   type RecoveryRequest,
 } from './recovery-request.js';
+import type { ExaminedTree } from './examine-tree.js';
 import type { CheckedSource } from './find-source.js';
 import { passedOverNote } from './passed-over.js';
 import { formatList } from '../../model/wording.js';
@@ -30,6 +31,7 @@ type Refused = Extract<RecoveryRefusal, { readonly kind: 'refused' }>;
 
 export interface SurveyFacts extends Pick<Recovery, 'gone' | 'leftOut' | 'leaders' | 'takesOver'> {
   readonly source: CheckedSource;
+  readonly tree: ExaminedTree;
   readonly survivors: readonly AnsweringHost[];
   readonly history: LocalHistory;
 }
@@ -38,6 +40,7 @@ export interface SurveyFacts extends Pick<Recovery, 'gone' | 'leftOut' | 'leader
 export function surveyResult(
   {
     source: { source, content, passedOver, notes, manifest },
+    tree: { problems: ofTree, ...aboutTree },
     survivors,
     gone,
     leftOut,
@@ -48,7 +51,7 @@ export function surveyResult(
   problems: readonly HostProblem[],
 ): Refused | { readonly kind: 'ready'; readonly recovery: Recovery; readonly notes: readonly string[] } {
   const highestEpoch = Math.max(history.highestEpoch, content.highestEpoch, ...survivors.map(highestEpochOn));
-  const { faults, hints } = readinessOf([...epochFaults(highestEpoch), ...problems]);
+  const { faults, hints } = readinessOf([...epochFaults(highestEpoch), ...problems, ...ofTree]);
   if (faults.length > 0)
     return withDisks(notReady(faults, 'hosts that are ready for the recovery'), survivors);
   const formerData = passedOver.flatMap(({ host, backup, before }) =>
@@ -59,6 +62,7 @@ export function surveyResult(
   const recovery = {
     source,
     ...(manifest !== null && { origin: originOf(manifest, history) }),
+    ...aboutTree,
     gone,
     survivors: survivors.map(({ address }) => address),
     leftOut,

@@ -8,6 +8,12 @@ export interface HeapUse {
   readonly regionBytes: number;
 }
 
+/** The most that a server holds at one time. It keeps its last transactions, and some versions also a copy of their values. */
+export interface HeapPeaks {
+  readonly withCopies: HeapUse;
+  readonly withoutCopies: HeapUse;
+}
+
 /** `DataNode`, `StatPersisted`, the strings of the path and of the name, and an entry in a map for each. */
 const bytesPerZnode = 280;
 /** The `HashSet` of its children. */

@@ -14,7 +14,7 @@ import {
   parentPath,
   transactionTypes,
 } from '../disk/formats/transaction-format.js';
-import { addedUse, HeapCount, type HeapUse, largerUse } from './heap-use.js';
+import { addedUse, HeapCount, type HeapPeaks, largerUse } from './heap-use.js';
 import { valueCrc } from './znode-digest.js';
 
 /** A znode without its value. `crc`: see {@link valueCrc}; 0 if nobody has asked for the digest. */
@@ -33,7 +33,7 @@ export type LoggedZnode =
 export const containerOwner: bigint = -(2n ** 63n);
 export const ttlOwnerBits: bigint = -(2n ** 56n);
 
-/** `ZKDatabase.commitLogCount`: a server keeps a copy of so many transactions. */
+/** `ZKDatabase.commitLogCount`: a server keeps so many transactions. */
 const keptTransactions = 500;
 /** They take about 1 GB here. ZooKeeper's default is a snapshot after at most 100,000 transactions. */
 const maxZnodes = 4_000_000;
@@ -50,10 +50,11 @@ export class LoggedChanges {
   readonly types: Set<number> = new Set();
   readonly typesInMulti: Set<number> = new Set();
   /** The most that the created znodes, the new values and the kept transactions take at one time. */
-  peak: HeapUse = new HeapCount();
+  peaks: HeapPeaks = { withCopies: new HeapCount(), withoutCopies: new HeapCount() };
 
   readonly #heap = new HeapCount();
   readonly #kept: number[] = [];
+  readonly #keptHeap = new HeapCount();
   /** The paths that each open session has created as ephemeral. */
   readonly #ephemerals = new Map<bigint, Set<string>>();
   readonly #wanted: { readonly digest: boolean; readonly aclPaths: ReadonlySet<string> };
@@ -80,9 +81,18 @@ export class LoggedChanges {
       this.#apply(operation, session, time);
     }
     if (this.znodes.size > maxZnodes) throw new FormatError(`its logs change more than ${maxZnodes} znodes`);
-    this.#heap.addValue(content.length);
-    if (this.#kept.push(content.length) > keptTransactions) this.#heap.addValue(this.#kept.shift() ?? 0, -1);
-    this.peak = largerUse(this.peak, addedUse(this.#heap, new HeapCount()));
+    this.#keep(content.length);
+  }
+
+  #keep(transactionBytes: number): void {
+    const [tree, kept, { withCopies, withoutCopies }] = [this.#heap, this.#keptHeap, this.peaks];
+    kept.addValue(transactionBytes);
+    if (this.#kept.push(transactionBytes) > keptTransactions) kept.addValue(this.#kept.shift() ?? 0, -1);
+    const { bytes, regionBytes } = largerUse(withoutCopies, largerUse(tree, kept));
+    this.peaks = {
+      withCopies: largerUse(withCopies, addedUse(tree, kept)),
+      withoutCopies: { bytes, regionBytes },
+    };
   }
 
   #apply(operation: Operation, session: bigint, time: bigint): void {

@@ -11,7 +11,7 @@ import { type SnapshotVisitor, visitSnapshot } from '../disk/formats/snapshot-tr
 import { type AclEntry, aclIn } from '../disk/formats/transaction-format.js';
 import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
 import type { FilePart } from '../disk/transaction-chain.js';
-import type { HeapUse } from './heap-use.js';
+import type { HeapPeaks } from './heap-use.js';
 import { LoggedChanges } from './logged-changes.js';
 import { type OwnerKind, TreeCount } from './tree-count.js';
 
@@ -45,7 +45,12 @@ export interface Tree {
   readonly snapshotParts: SnapshotParts;
   readonly types: ReadonlySet<number>;
   readonly typesInMulti: ReadonlySet<number>;
-  readonly heap: HeapUse;
+  readonly heap: HeapPeaks;
+}
+
+/** How many znodes end with their sessions. */
+export function ephemeralCount({ ofKind }: Tree): number {
+  return (ofKind.get('session') ?? 0) + (ofKind.get('session-255') ?? 0);
 }
 
 const openAcl: readonly AclEntry[] = [{ permissions: 31, scheme: 'world', id: 'anyone' }];

@@ -2,7 +2,7 @@
 
 import type { StoredZnode } from '../disk/formats/snapshot-tree.js';
 import { parentPath } from '../disk/formats/transaction-format.js';
-import { addedUse, HeapCount, type HeapUse, largerUse } from './heap-use.js';
+import { addedUse, HeapCount, type HeapPeaks, largerUse } from './heap-use.js';
 import { containerOwner, type LoggedChanges, ttlOwnerBits, type Znode } from './logged-changes.js';
 import { valueCrc, znodeDigest } from './znode-digest.js';
 
@@ -79,8 +79,12 @@ export class TreeCount {
   }
 
   /** The most that a server holds while it loads the snapshot and the logs. */
-  get heap(): HeapUse {
-    return largerUse(this.#heap.loaded, addedUse(this.#heap.lasting, this.#logged.peak));
+  get heap(): HeapPeaks {
+    const [{ loaded, lasting }, { peaks }] = [this.#heap, this.#logged];
+    return {
+      withCopies: largerUse(loaded, addedUse(lasting, peaks.withCopies)),
+      withoutCopies: largerUse(loaded, addedUse(lasting, peaks.withoutCopies)),
+    };
   }
 
   /** Call it once, after the last znode. The function gives the digest after each session has ended with its zxid, or without `ends` the present one. */

@@ -4,6 +4,7 @@ import type { Failure } from '../../../engine/contract/failure.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { Platform } from '../../../engine/contract/platform.js';
 import { formatList } from '../../../model/wording.js';
+import { examineTree } from '../../../servers/recovery/examine-tree.js';
 import { findSource } from '../../../servers/recovery/find-source.js';
 import { readHostState } from '../../../servers/recovery/host-state.js';
 import { type ReadingHosts, forgetReadings } from '../../../servers/recovery/read-sources.js';
@@ -83,8 +84,9 @@ export async function surveyMasters(
     recoveredMasterProblems(dcos, { survivors, places, installs, source, mesosBytes: mesos.bytes }),
     ...strays.map((address) => strayMasterProblems(hosts, address, gone.includes(address))),
   ]);
+  const tree = await examineTree(hosts, { request, source, survivors, targets: survivors, leaders });
   const result = surveyResult(
-    { source, survivors, gone, leftOut: [], leaders, takesOver, history },
+    { source, tree, survivors, gone, leftOut: [], leaders, takesOver, history },
     problems.flat(),
   );
   if (result.kind !== 'ready') return result;

@@ -202,7 +202,7 @@ export async function newPodProblems(
 ): Promise<readonly HostProblem[]> {
   const { cluster } = hosts;
   const reach = { ...hosts, signal };
-  const { causes, hints } = lastingCauses(reach, source);
+  const causes = lastingCauses(reach, source);
   // A second pod has no zoo.cfg.
   const zooCfg = survivors.find(({ server }) => server.files !== null)?.server.files?.zooCfg.text ?? '';
   const ofPods = await Promise.all(
@@ -236,5 +236,5 @@ export async function newPodProblems(
             'Succession has not checked that one',
           ),
         ];
-  return [...ofLists, ...ofPods.flat(), ...hints, ...ofTemplate];
+  return [...ofLists, ...ofPods.flat(), ...ofTemplate];
 }

@@ -15,6 +15,7 @@ import type {
   RecoveryRequest,
   RecoverySurvey,
 } from '../../../servers/recovery/recovery-request.js';
+import { examineTree } from '../../../servers/recovery/examine-tree.js';
 import { findSource } from '../../../servers/recovery/find-source.js';
 import { forgetReadings, type ReadingHosts } from '../../../servers/recovery/read-sources.js';
 import {
@@ -129,8 +130,9 @@ async function surveyDisks(
     ),
     ...(await newPodProblems(set, view, survivors, { content: source.content, ignoresLogs })),
   ];
+  const tree = await examineTree(disks, { request, source, survivors, targets: survivors, leaders });
   const result = surveyResult(
-    { source, survivors, gone: [], leftOut: [], leaders, takesOver, history },
+    { source, tree, survivors, gone: [], leftOut: [], leaders, takesOver, history },
     problems,
   );
   return result.kind === 'ready' ? { ...result, cluster: null, to: members, observers: noObservers } : result;

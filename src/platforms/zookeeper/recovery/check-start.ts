@@ -4,9 +4,10 @@ import type { CheckCode } from '../../../engine/contract/check-codes.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { isDefect, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { findingsIn } from '../../../engine/contract/verdict.js';
+import type { Address } from '../../../model/ensemble.js';
+import type { NextOptions } from '../../../servers/read/next-options.js';
 import type { DiskContent } from '../../../servers/disk/disk-content.js';
 import { keyFileVerdict } from '../../../servers/examine/check-files.js';
-import { largeTransactionFindings } from '../../../servers/examine/large-transactions.js';
 import { ruleVerdicts } from '../../../servers/examine/rules.js';
 import { isSettingOn, hasProcess } from '../../../servers/read/read-server.js';
 import { type LastingCause, loggedCauses, lastingCauses } from '../../../servers/recovery/check-target.js';
@@ -39,12 +40,15 @@ const repairedByRecovery: readonly CheckCode[] = [
   'unsupported-setting',
 ];
 
+/** `nextOptions`: of each server that was read. */
+export interface CheckedStarts {
+  readonly problems: readonly HostProblem[];
+  readonly nextOptions: ReadonlyMap<Address, NextOptions>;
+}
+
 /** Read-only. */
-export async function startProblems(
-  hosts: ClusterHosts,
-  subject: StartingHosts,
-): Promise<readonly HostProblem[]> {
-  const { survivors, targets, content } = subject;
+export async function checkStarts(hosts: ClusterHosts, subject: StartingHosts): Promise<CheckedStarts> {
+  const { survivors, targets } = subject;
   const all = [...new Set([...survivors, ...targets])];
   const readings = await Promise.all(
     all.map(({ service, server }) => readPlainMember(hosts, service, server, {})),
@@ -52,23 +56,24 @@ export async function startProblems(
   const members = readings.flatMap((reading): PlainMember[] =>
     reading.kind === 'known' && reading.observed.files !== null ? [reading] : [],
   );
-  const { longestBytes } = content;
-  const { causes, hints } = lastingCauses(hosts, subject);
+  const causes = lastingCauses(hosts, subject);
   const problems = await Promise.all(
     all.map(async (host) => {
       const member = members.find(({ address }) => address === host.address);
       const isTarget = targets.includes(host);
       const findings = await (isTarget ? targetFindings : leftOutFindings)(hosts, host, member, members);
-      const ofSize = isTarget && member ? largeTransactionFindings(member, longestBytes) : [];
       return [
-        ...[...findings, ...ofSize]
+        ...findings
           .filter((finding) => isDefect(finding) && !repairedByRecovery.includes(finding.code))
           .map(({ seen, remedy }) => hostFault(host.address, seen, remedy)),
         ...(isTarget && member ? causesOnHost(member, causes) : []),
       ];
     }),
   );
-  return [...ownerFaults(members), ...problems.flat(), ...hints];
+  return {
+    problems: [...ownerFaults(members), ...problems.flat()],
+    nextOptions: new Map(members.map(({ address, next }) => [address, next])),
+  };
 }
 
 async function targetFindings(

@@ -21,7 +21,7 @@ import { missingFiles } from '../security/member-files.js';
 import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
 import { connectorOver } from '../../../servers/connections/cluster-connector.js';
-import { type StartingHosts, startProblems } from './check-start.js';
+import { type CheckedStarts, checkStarts, type StartingHosts } from './check-start.js';
 import type { FoundHost } from './read-hosts.js';
 import { recoveredFiles, type RecoveredServers } from './recovered-files.js';
 
@@ -31,30 +31,34 @@ export interface Targets extends StartingHosts {
 }
 
 /** A host that leaves a question unanswered is read again, and is then a fault. Read-only. */
-export async function checkTargets(hosts: ClusterHosts, subject: Targets): Promise<readonly HostProblem[]> {
+export async function checkTargets(hosts: ClusterHosts, subject: Targets): Promise<CheckedStarts> {
   const views = [...subject.survivors, ...subject.targets].map(({ view }) => view);
   const attempt = () => watchAnswers(hosts, views, (watched) => targetProblems(watched, subject));
   const first = await attempt();
   const { result, lost } = first.lost.size === 0 ? first : await attempt();
-  return [...[...lost].map(([host, reason]) => defectFault(unreadFinding(host, reason))), ...result];
+  const unread = [...lost].map(([host, reason]) => defectFault(unreadFinding(host, reason)));
+  return { ...result, problems: [...unread, ...result.problems] };
 }
 
-async function targetProblems(hosts: ClusterHosts, subject: Targets): Promise<readonly HostProblem[]> {
+async function targetProblems(hosts: ClusterHosts, subject: Targets): Promise<CheckedStarts> {
   const { servers, survivors, targets, content } = subject;
   const added = targets.filter((target) => !survivors.includes(target));
   const all = [...survivors, ...added];
   const peers = addressesIn(servers.ensemble);
   const stage = { fresh: added.map(({ address }) => address), ensemble: servers.ensemble };
-  const problems = await Promise.all([
+  const [ofResources, ofNetwork, starts] = await Promise.all([
     checkResources(hosts, subject),
     networkFaults(hosts, [stage], peers),
-    startProblems(hosts, subject),
+    checkStarts(hosts, subject),
   ]);
-  return [
+  const problems = [
     ...all.flatMap((host) => checkService(host, subject)),
     ...targets.flatMap((target) => checkSpace(target, content)),
-    ...problems.flat(),
+    ...ofResources,
+    ...ofNetwork,
+    ...starts.problems,
   ];
+  return { ...starts, problems };
 }
 
 function checkService(host: FoundHost, { servers, survivors }: Targets): readonly HostProblem[] {

@@ -18,6 +18,7 @@ import {
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { checkGone } from './check-gone.js';
 import { checkTargets, otherFolders } from './check-targets.js';
+import { examineTree } from '../../../servers/recovery/examine-tree.js';
 import { findSource } from '../../../servers/recovery/find-source.js';
 import { type AddHosts, findHosts, type FoundHosts, listsOneOf, type FoundHost } from './read-hosts.js';
 import { forgetReadings, type ReadingHosts } from '../../../servers/recovery/read-sources.js';
@@ -91,7 +92,7 @@ export async function surveyEnsemble(
   if (ofGone.failure !== null) return withDisks(ofGone.failure, survivors);
   if (source.kind === 'refused') return source;
 
-  const problems = await checkTargets(hosts, {
+  const { problems, nextOptions } = await checkTargets(hosts, {
     servers,
     survivors,
     targets,
@@ -99,7 +100,11 @@ export async function surveyEnsemble(
     ignoresLogs: request.overrides.includes('--ignore-logs'),
   });
   const leftOut = survivors.filter((host) => !targets.includes(host)).map(({ address }) => address);
-  const result = surveyResult({ source, survivors, gone, leftOut, leaders, takesOver, history }, problems);
+  const tree = await examineTree(hosts, { request, source, survivors, targets, leaders, nextOptions });
+  const result = surveyResult(
+    { source, tree, survivors, gone, leftOut, leaders, takesOver, history },
+    problems,
+  );
   if (result.kind !== 'ready') return result;
   const ofUnsure =
     ofGone.unsure.length === 0

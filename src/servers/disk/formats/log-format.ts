@@ -82,12 +82,30 @@ export function opensSession(content: Buffer): boolean {
   return transactionType(content) === createSession;
 }
 
-/** A whole log with one transaction. */
-export function logWithRecord(content: Buffer): Buffer {
-  const prefix = Buffer.alloc(recordPrefixBytes);
-  prefix.writeUInt32BE(adler32(content), 4);
-  prefix.writeInt32BE(content.length, 8);
-  return Buffer.concat([logHeader, prefix, content, Buffer.of(endOfRecord)]);
+/** The first bytes of the content of a record. `at`: in ms since 1970. */
+export function transactionHeader({
+  session,
+  zxid,
+  at,
+  type,
+}: TransactionMark & { readonly session: bigint; readonly type: number }): Buffer {
+  const header = Buffer.alloc(transactionHeaderBytes);
+  header.writeBigInt64BE(session);
+  header.writeBigInt64BE(zxid, 12);
+  header.writeBigInt64BE(BigInt(Math.round(at)), 20);
+  header.writeInt32BE(type, 28);
+  return header;
+}
+
+/** A whole log with these transactions. */
+export function logWithRecords(contents: readonly Buffer[]): Buffer {
+  const records = contents.flatMap((content) => {
+    const prefix = Buffer.alloc(recordPrefixBytes);
+    prefix.writeUInt32BE(adler32(content), 4);
+    prefix.writeInt32BE(content.length, 8);
+    return [prefix, content, Buffer.of(endOfRecord)];
+  });
+  return Buffer.concat([logHeader, ...records]);
 }
 
 /** Only a file that is no log has more runs than this. They are then not listed, and count as damage. */

@@ -8,6 +8,7 @@ import { lastingCauses, loggedCauses } from '../../../../../src/servers/recovery
 import type { RecoveryRequest } from '../../../../../src/servers/recovery/recovery-request.js';
 import { zookeeperPlatform } from '../../../../../src/platforms/zookeeper/platform.js';
 import { hostSite } from '../../../../../src/platforms/zookeeper/recovery/host-site.js';
+import { loadProblems } from '../../../../../src/servers/recovery/check-load.js';
 import { readOnHost } from '../../../../../src/servers/recovery/read-sources.js';
 import { recoveryTasks } from '../../../../../src/servers/recovery/recovery-tasks.js';
 import { surveyEnsemble } from '../../../../../src/platforms/zookeeper/recovery/survey.js';
@@ -170,10 +171,16 @@ test(
     expect(content).toMatchObject({ damage: null, disk: { kind: 'data' } });
     const log = { name: 'its log', errors: ['java.io.IOException: Unreasonable length = 2500032'] };
     const faults = (ignoresLogs: boolean) =>
-      loggedCauses(zk1, log, lastingCauses(hosts, { content, ignoresLogs }).causes, () => 'remedy');
+      loggedCauses(zk1, log, lastingCauses(hosts, { content, ignoresLogs }), () => 'remedy');
     expect([faults(false).length, faults(true).length]).toEqual([1, 0]);
-    expect(lastingCauses(hosts, { content, ignoresLogs: false }).hints[0]?.remedy).toMatch(
-      /maxbuffer=25\d{5}/,
-    );
+    const stopped = {
+      address: zk1,
+      version: '3.8.0',
+      settings: new Map(),
+      options: { kind: 'stopped' },
+    } as const;
+    expect(loadProblems({ ...content, tree: null }, stopped)).toMatchObject([
+      { kind: 'hint', seen: expect.stringMatching(/maxbuffer=25\d{5}/) },
+    ]);
   },
 );

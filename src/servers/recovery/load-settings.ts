@@ -1,0 +1,91 @@
+// Reads what decides whether a server can load a tree: its version, its settings, and its heap. Read-only.
+
+import * as z from 'zod';
+import type { Address } from '../../model/ensemble.js';
+import { shellFile } from '../../remote/shell-file.js';
+import { heapBytesOf } from '../examine/small-heap.js';
+import { printed, readServer } from '../host/run-script.js';
+import { hostScript } from '../read/host-script.js';
+import type { NextOptions } from '../read/next-options.js';
+import { asServerLibrary, effectiveSettings } from '../read/read-server.js';
+import type { SiteHosts } from '../site.js';
+import type { AnsweringHost } from './host-state.js';
+
+const readOptionsFile = shellFile(new URL('./shell/read-load-options.sh', import.meta.url));
+const readHeapFile = shellFile(new URL('./shell/read-heap.sh', import.meta.url), ['heap_options']);
+
+/** The next start of one server. Secret: its settings can contain passwords. */
+export interface LoadSettings {
+  readonly address: Address;
+  readonly version: string;
+  /** As in `CheckedMember`. Without `options`, only those of its `zoo.cfg`. */
+  readonly settings: ReadonlyMap<string, string>;
+  /** `stopped`: only a process shows the Java options. */
+  readonly options:
+    | { readonly kind: 'known'; readonly all: readonly string[] }
+    | { readonly kind: 'stopped' }
+    | { readonly kind: 'unread'; readonly reason: string };
+}
+
+/** `regionBytes`: the size of the regions of G1. Null: another collector, or not known. */
+export interface ServerHeap {
+  readonly bytes: number;
+  readonly regionBytes: number | null;
+}
+
+const lines = printed.text.default('').transform((text) => text.split('\n').filter((line) => line !== ''));
+const optionsSchema = z.object({ runs: printed.flag, options: lines, lastOptions: lines });
+
+/** `next`: what the files of its start would change. Never throws. */
+export async function readLoadSettings(
+  hosts: SiteHosts,
+  { address, view, service, server }: AnsweringHost,
+  next: NextOptions | undefined,
+): Promise<LoadSettings> {
+  const read = () => readServer(hosts, view, hostScript(view, readOptionsFile({})), optionsSchema);
+  const first = server.running ? await read() : null;
+  const answer = first?.kind === 'unknown' ? await read() : first;
+  const withOptions = (options: LoadSettings['options']): LoadSettings => ({
+    address,
+    version: service.version ?? hosts.cluster.zookeeper.version,
+    settings: effectiveSettings(options.kind === 'known' ? options.all : [], server.settings),
+    options,
+  });
+  if (answer?.kind === 'unknown') return withOptions({ kind: 'unread', reason: answer.reason });
+  if (answer === null || !answer.runs) return withOptions({ kind: 'stopped' });
+  const { added = [], dropped = [] } = next?.source === 'files' ? next : {};
+  const kept = answer.options.filter((option) => !dropped.includes(option));
+  return withOptions({ kind: 'known', all: [...kept, ...added, ...answer.lastOptions] });
+}
+
+/** None of them makes Java take memory at its start. */
+const heapOption =
+  /^-(?:Xmx\d+[kmg]?|XX:(?:(?:MaxHeapSize|MaxRAM|G1HeapRegionSize|ActiveProcessorCount|(?:Max|Min)RAM(?:Percentage|Fraction))=[\d.]+[kmg]?|[+-]Use(?:\w+GC|ContainerSupport|CGroupMemoryLimitForHeap)))$/i;
+
+export function heapOptions(options: readonly string[]): readonly string[] {
+  return options.filter((option) => heapOption.test(option));
+}
+
+const flagsSchema = z.object({
+  MaxHeapSize: printed.count,
+  UseG1GC: printed.text,
+  G1HeapRegionSize: printed.count.default(0),
+});
+
+/** Without `-Xmx`, the heap depends on the version of Java and on the memory of the host or the container. Null: not known. Never throws. */
+export async function readHeap(
+  hosts: SiteHosts,
+  { view }: AnsweringHost,
+  { options }: LoadSettings,
+): Promise<ServerHeap | null> {
+  if (options.kind !== 'known') return null;
+  const part = readHeapFile({ heap_options: heapOptions(options.all).join(' ') });
+  const flags = await readServer(hosts, view, hostScript(view, asServerLibrary, part), flagsSchema);
+  if (flags.kind === 'known')
+    return {
+      bytes: flags.MaxHeapSize,
+      regionBytes: flags.UseG1GC === 'true' ? flags.G1HeapRegionSize : null,
+    };
+  const bytes = heapBytesOf(options.all, '-Xmx');
+  return bytes === undefined ? null : { bytes, regionBytes: null };
+}
