@@ -33,13 +33,18 @@ export interface ServerHeap {
   readonly regionBytes: number | null;
 }
 
+interface TargetHost extends Pick<AnsweringHost, 'address' | 'view'> {
+  readonly service: Pick<AnsweringHost['service'], 'version'>;
+  readonly server: Pick<AnsweringHost['server'], 'running' | 'settings'>;
+}
+
 const lines = printed.text.default('').transform((text) => text.split('\n').filter((line) => line !== ''));
 const optionsSchema = z.object({ runs: printed.flag, options: lines, lastOptions: lines });
 
 /** `next`: what the files of its start would change. Never throws. */
 export async function readLoadSettings(
   hosts: SiteHosts,
-  { address, view, service, server }: AnsweringHost,
+  { address, view, service, server }: TargetHost,
   next: NextOptions | undefined,
 ): Promise<LoadSettings> {
   const read = () => readServer(hosts, view, hostScript(view, readOptionsFile({})), optionsSchema);
@@ -75,7 +80,7 @@ const flagsSchema = z.object({
 /** Without `-Xmx`, the heap depends on the version of Java and on the memory of the host or the container. Null: not known. Never throws. */
 export async function readHeap(
   hosts: SiteHosts,
-  { view }: AnsweringHost,
+  { view }: TargetHost,
   { options }: LoadSettings,
 ): Promise<ServerHeap | null> {
   if (options.kind !== 'known') return null;

@@ -1,5 +1,7 @@
 // What the scripts of a recovery print, and the transaction logs that it reads.
 
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { mastersIn } from '../../../../../src/operations/history/earlier-agents.js';
 import { viewOf } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
@@ -15,6 +17,10 @@ import { tryGoneFrom } from '../../../../../src/platforms/zookeeper/recovery/che
 import { sentIn } from '../../../../../src/servers/recovery/copy-data.js';
 import { readPlace } from '../../../../../src/servers/recovery/host-state.js';
 import { completeSnapshot, logRecord } from '../../../../support/zookeeper/data-files.js';
+import { mixedTreeFolder } from '../../../../support/zookeeper/mixed-tree.js';
+import { FormatError } from '../../../../../src/servers/disk/formats/byte-window.js';
+import { readHeap, readLoadSettings } from '../../../../../src/servers/recovery/load-settings.js';
+import { TreeReader } from '../../../../../src/servers/tree/read-tree.js';
 import { type Parser, printing } from '../parser.js';
 import { sourceOf } from '../../../../../src/operations/recovery/recovery-fields.js';
 import { ProblemError } from '../../../../../src/operations/problem.js';
@@ -65,6 +71,38 @@ export const recoveryParsers: readonly Parser[] = [
     files: [],
     seeds: [`${'\0'.repeat(31)}\u0005\0\0\0\u0002/a\0\0\0\u0001x\0\0\0\u0007`],
     parse: (text) => znodeChanges(Buffer.from(text, 'latin1')),
+  },
+  {
+    name: 'the tree in a snapshot',
+    files: [],
+    seeds: [readFileSync(join(mixedTreeFolder, 'snapshot.55'), 'latin1')],
+    parse: (text) =>
+      new TreeReader(0n, { digest: true, aclPaths: [''] })
+        .finish({ name: 'snapshot.1', chunks: chunksOf(text) })
+        .then(
+          ({ znodes }) => znodes,
+          (error: unknown) => {
+            if (error instanceof FormatError) return false;
+            throw error;
+          },
+        ),
+  },
+  {
+    name: 'the Java options and the heap of a server that gets data',
+    files: ['servers/recovery/load-settings'],
+    seeds: [
+      `runs=yes\noptions=${btoa('-Xmx1g\n-Djute.maxbuffer=9\n')}\nMaxHeapSize=1073741824\nUseG1GC=true\nG1HeapRegionSize=1048576`,
+    ],
+    parse: async (text) => {
+      const hosts = { ...printing(text), cluster };
+      const host = {
+        address: 'a',
+        view: viewOf(cluster, 'a'),
+        service: {},
+        server: { running: true, settings: new Map() },
+      };
+      return readHeap(hosts, host, await readLoadSettings(hosts, host, undefined));
+    },
   },
   {
     name: 'the moment of --before',
