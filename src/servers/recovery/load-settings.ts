@@ -34,7 +34,7 @@ export interface ServerHeap {
 }
 
 interface TargetHost extends Pick<AnsweringHost, 'address' | 'view'> {
-  readonly service: Pick<AnsweringHost['service'], 'version'>;
+  readonly service: Pick<AnsweringHost['service'], 'version' | 'port'>;
   readonly server: Pick<AnsweringHost['server'], 'running' | 'settings'>;
 }
 
@@ -56,8 +56,10 @@ export async function readLoadSettings(
     settings: effectiveSettings(options.kind === 'known' ? options.all : [], server.settings),
     options,
   });
-  if (answer?.kind === 'unknown') return withOptions({ kind: 'unread', reason: answer.reason });
-  if (answer === null || !answer.runs) return withOptions({ kind: 'stopped' });
+  // A container in a crash loop can have ended since it was observed.
+  if (answer?.kind === 'unknown' && service.port === 'open')
+    return withOptions({ kind: 'unread', reason: answer.reason });
+  if (answer?.kind !== 'known' || !answer.runs) return withOptions({ kind: 'stopped' });
   const { added = [], dropped = [] } = next?.source === 'files' ? next : {};
   const kept = answer.options.filter((option) => !dropped.includes(option));
   return withOptions({ kind: 'known', all: [...kept, ...added, ...answer.lastOptions] });

@@ -21,7 +21,7 @@ import { mixedTreeFolder } from '../../../../support/zookeeper/mixed-tree.js';
 import { FormatError } from '../../../../../src/servers/disk/formats/byte-window.js';
 import { readHeap, readLoadSettings } from '../../../../../src/servers/recovery/load-settings.js';
 import { TreeReader } from '../../../../../src/servers/tree/read-tree.js';
-import { type Parser, printing } from '../parser.js';
+import { type Parser, printing, reporting } from '../parser.js';
 import { sourceOf } from '../../../../../src/operations/recovery/recovery-fields.js';
 import { ProblemError } from '../../../../../src/operations/problem.js';
 import { realReplica } from '../../../../support/dcos/real-replica.js';
@@ -91,14 +91,14 @@ export const recoveryParsers: readonly Parser[] = [
     name: 'the Java options and the heap of a server that gets data',
     files: ['servers/recovery/load-settings'],
     seeds: [
-      `runs=yes\noptions=${btoa('-Xmx1g\n-Djute.maxbuffer=9\n')}\nMaxHeapSize=1073741824\nUseG1GC=true\nG1HeapRegionSize=1048576`,
+      'runs=yes\noptions=-Xmx1g␊-Djute.maxbuffer=9␊\nMaxHeapSize=1073741824\nUseG1GC=true\nG1HeapRegionSize=1048576',
     ],
     parse: async (text) => {
-      const hosts = { ...printing(text), cluster };
+      const hosts = { ...reporting(text), cluster };
       const host = {
         address: 'a',
         view: viewOf(cluster, 'a'),
-        service: {},
+        service: { port: 'open' } as const,
         server: { running: true, settings: new Map() },
       };
       return readHeap(hosts, host, await readLoadSettings(hosts, host, undefined));
