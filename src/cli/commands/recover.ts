@@ -61,7 +61,10 @@ export function recoverCommand(program: Program): Command {
       '--before <time|zxid>',
       'use only the transactions before it; default time zone: that of this machine',
     )
-    .option('--before-delete <znode>', 'use only the transactions before the last deletion of this subtree')
+    .option(
+      '--before-delete <znode>',
+      'use only the transactions before the deletion of the missing znodes in this subtree',
+    )
     .addOption(
       new Option(
         '--sessions <what>',

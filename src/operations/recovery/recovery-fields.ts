@@ -29,7 +29,7 @@ export const recoveryFields = {
   fromFile: lineSchema.min(1).optional(),
   /** A time such as `2026-12-27T14:05Z`, or a zxid such as `0x100000261`. Only the transactions before it count. */
   before: lineSchema.optional(),
-  /** The path of a znode. Only the transactions before the last deletion of its subtree count. */
+  /** The path of a znode. Only the transactions before the deletion of the missing znodes in its subtree count. */
   beforeDelete: lineSchema.optional(),
   /** What becomes of the sessions in the data. Default: `end` if writes are known to be given up, otherwise `keep`. */
   sessions: z.enum(['end', 'keep']).optional(),

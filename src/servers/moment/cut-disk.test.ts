@@ -3,17 +3,22 @@ import { dataFolderWith, type Files, logOf } from '../../../test/support/zookeep
 import { change, secretValue, snapshotWith } from '../../../test/support/zookeeper/tree-files.js';
 import type { PastMoment } from '../../planner/recovery/recovery.js';
 import { broughtDisk } from '../brought/brought-disk.js';
+import type { DiskFiles } from '../disk/disk-files.js';
 import { readDisk } from '../disk/read-disk.js';
 import { cutDisk } from './cut-disk.js';
+import { findDeletion } from './find-deletion.js';
 
 async function cut(files: Files, moment: PastMoment) {
   const disk = await broughtDisk(dataFolderWith(files), new AbortController().signal);
   if (disk.kind === 'unknown') throw new Error(disk.reason);
-  return cutDisk(disk, moment, {
-    read: (part) => readDisk(part, { transfer: 'as-needed' }),
+  const options = {
+    read: (part: DiskFiles) => readDisk(part, { transfer: 'as-needed' }),
     acceptsDamage: false,
     ownNode: '/succession',
-  });
+  };
+  if (moment.kind !== 'deletion') return cutDisk(disk, moment, options);
+  const place = await findDeletion([disk], moment.path);
+  return place.kind === 'found' ? cutDisk(disk, { ...moment, place }, options) : place;
 }
 
 const before = (zxid: number) => ({ kind: 'zxid', zxid: `0x${zxid.toString(16)}` }) as const;
@@ -107,9 +112,7 @@ test.each([
     '1 delete /a/0, 2 delete /a/1, 1 create /a/3, 1 set /b, 2 delete /a/3, 2 delete /a',
     3,
   ],
-  ['after a write of its own session', '1 delete /a/0, 1 set /a, 1 delete /a/1, 1 delete /a', 4],
-  ['with a session for each step', '2 delete /a/0, 1 set /a, 3 delete /a/1, 4 delete /a/2, 5 delete /a', 4],
-  ['after a pause', '2 delete /a/0, pause, 2 delete /a/1, 2 delete /a', 3],
+  ['with a session for each step', '2 delete /a/0, 1 set /a, 3 delete /a/1, 4 delete /a/2, 5 delete /a', 2],
   ['of a container', '1 delete /a/0, 1 delete /a/1, pause, 0 delete /a', 2],
   ['that was stopped', '1 set /a, 2 delete /a/0, 2 delete /a/1', 3],
   ['for the second time', '2 delete /a, 1 create /a, 2 delete /a/0, 2 delete /a, 1 create /a', 4],
@@ -121,19 +124,38 @@ test.each([
   });
 });
 
+test.each([
+  ['a write of its own session', '1 delete /a/0, 1 set /a, 1 delete /a/1, 1 delete /a', 4n],
+  ['a pause', '2 delete /a/0, pause, 2 delete /a/1, 2 delete /a', 3n],
+])('a second deletion begins after %s', async (_, lines, zxid) => {
+  expect(await cut(history(`1 create /a, ${lines}`), deletion)).toMatchObject({
+    kind: 'several',
+    candidates: [{ first: { zxid } }, { first: { zxid: 2n } }],
+  });
+});
+
 test('the plan counts what is given up, names an earlier try, and has no value', async () => {
+  const rest = [
+    ...Array.from({ length: 8 }, (_, index) => `delete /a/${index + 2}`),
+    'delete /a',
+    'open',
+    'set /b',
+  ];
   const files = {
     ...history('1 create /a, 2 delete /a/0, pause, 2 delete /a/1'),
-    ...logOf(...['delete /a', 'open', 'set /b'].map((what, index) => change(4 + index, what, 2, 104_000))),
+    ...logOf(...rest.map((what, index) => change(4 + index, what, 2, 104_000))),
   };
   const result = await cut(files, deletion);
   expect(result).toMatchObject({
-    notes: [expect.stringContaining('removed 2 znodes'), expect.stringContaining('--before 0x2')],
+    notes: [expect.stringContaining('removed 10 znodes'), expect.stringContaining('--before 0x2')],
     cut: {
-      givenUpTransactions: 4,
-      givenUpWrites: 3,
-      givenUp: [{ kind: 'delete', path: '/a/1' }, { path: '/a' }, { kind: 'setData' }],
+      givenUpTransactions: 12,
+      givenUpWrites: 11,
+      givenUp: [1, 2, 3, 4, 5].map((index) => ({ kind: 'delete', path: `/a/${index}` })),
     },
+  });
+  expect(await cut(files, before(12))).toMatchObject({
+    cut: { givenUp: [{ kind: 'delete', path: '/a' }, { kind: 'setData' }] },
   });
   expect(JSON.stringify('cut' in result && result.cut)).not.toContain(secretValue);
   expect(await cut(files, { kind: 'deletion', path: '/b' })).toEqual(miss(/no transaction since 0x1 /));
@@ -159,7 +181,7 @@ test('routine deletions after the mistake do not hide it, and our own writes are
   expect(
     await cut(history(`1 create /a, 2 delete /a/0, 2 delete /a/1, ${routine}3 set /succession/x`), deletion),
   ).toMatchObject({
-    notes: expect.arrayContaining([expect.stringMatching(/larger.*2 znodes.*--before 0x2 /)]) as unknown,
-    cut: { givenUpTransactions: 2, givenUpWrites: 1 },
+    zxid: 2n,
+    cut: { givenUpTransactions: 9, givenUpWrites: 8 },
   });
 });

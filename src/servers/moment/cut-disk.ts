@@ -9,17 +9,21 @@ import { firstLogged, markWords } from '../disk/log-records.js';
 import type { DiskReading } from '../disk/read-disk.js';
 import { canFollow, counterOf, isFirstOfAll } from '../disk/transaction-chain.js';
 import { aroundCut } from './around-cut.js';
-import type { CutPlace, CutMiss } from './cut-place.js';
+import type { CutPlace, CutMiss, FoundPlace } from './cut-place.js';
 import { diskBefore } from './disk-before.js';
-import { findDeletion } from './find-deletion.js';
 import { findTime } from './find-time.js';
 import { snapshotSpan } from './snapshot-span.js';
 
-export interface CutDisk extends Extract<CutPlace, { readonly kind: 'found' }> {
+export interface CutDisk extends FoundPlace {
   readonly cut: Cut;
   /** What is left of the disk. */
   readonly content: DiskContent;
 }
+
+/** A deletion comes with its place, because that is searched on all disks together. */
+export type WantedCut =
+  | Exclude<PastMoment, { readonly kind: 'deletion' }>
+  | { readonly kind: 'deletion'; readonly path: string; readonly place: FoundPlace };
 
 /** `read` judges a part of the disk. `acceptsDamage`: logs count even if nothing shows how they began. */
 interface CutOptions {
@@ -32,10 +36,10 @@ interface CutOptions {
 /** Read-only. Throws as `open` does. */
 export async function cutDisk(
   disk: DiskFiles,
-  moment: PastMoment,
+  wanted: WantedCut,
   { read, acceptsDamage, ownNode }: CutOptions,
 ): Promise<CutDisk | CutMiss> {
-  const place = await placeOf(disk, moment);
+  const place = await placeOf(disk, wanted);
   if (place.kind === 'miss') return place;
   const { zxid } = place;
   const { start, shown } = await startBefore(disk, zxid);
@@ -44,6 +48,7 @@ export async function cutDisk(
   if (!isUsable(content.disk) || (start === null && content.epochChanges[0]?.after === 0n && !acceptsDamage))
     return outOfReach(disk, zxid);
   const around = await aroundCut(disk, zxid, ownNode);
+  const moment = wanted.kind === 'deletion' ? { kind: wanted.kind, path: wanted.path } : wanted;
   const cut = { moment, snapshot: start === null ? null : zxidText(start), ...around };
   const { last } = content.disk;
   // The plan names the damage, and the last transaction before it.
@@ -60,14 +65,14 @@ export async function cutDisk(
   return { ...place, doubt, cut, content };
 }
 
-function placeOf(disk: DiskFiles, moment: PastMoment): CutPlace | Promise<CutPlace> {
+function placeOf(disk: DiskFiles, moment: WantedCut): CutPlace | Promise<CutPlace> {
   switch (moment.kind) {
     case 'zxid':
       return { kind: 'found', zxid: BigInt(moment.zxid), notes: [], doubt: null };
     case 'time':
       return findTime(disk, moment.at);
     case 'deletion':
-      return findDeletion(disk, moment.path);
+      return moment.place;
   }
 }
 

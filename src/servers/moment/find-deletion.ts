@@ -1,149 +1,122 @@
-// Finds where the last deletion of a subtree began.
+// Finds where the deletion began that has removed the missing znodes of a subtree, and says so in words.
 
 import { compact } from '../../model/compact.js';
 import { countWords } from '../../model/wording.js';
-import { newestFirst, type DiskFile, type DiskFiles, zxidText } from '../disk/disk-files.js';
-import { ByteWindow } from '../disk/formats/byte-window.js';
-import {
-  sessionIn,
-  opensSession,
-  forEachRecord,
-  type TransactionMark,
-  markIn,
-} from '../disk/formats/log-format.js';
-import { requestedChanges } from '../disk/formats/znode-versions.js';
+import { type DiskFiles, zxidText } from '../disk/disk-files.js';
+import { sessionIn, opensSession, type TransactionMark } from '../disk/formats/log-format.js';
 import { firstLogged, markWords } from '../disk/log-records.js';
-import { isFirstOfAll, canFollow } from '../disk/transaction-chain.js';
+import { isFirstOfAll } from '../disk/transaction-chain.js';
+import { chooseDeletion, type DeletionChoice, nearMs } from './choose-deletion.js';
 import type { CutPlace } from './cut-place.js';
-import {
-  maxDeletionPauseMs,
-  largestDeletion,
-  type Deletion,
-  lastDeletion,
-  type SubtreeStep,
-  deletionUpTo,
-} from './deletion-steps.js';
+import { maxDeletionPauseMs, type Deletion, type SubtreeStep } from './deletion-steps.js';
+import { readSubtreeLog, type SubtreeLog } from './subtree-log.js';
 
-/** What some logs show of a subtree, the oldest first. */
-interface SubtreeLog {
-  readonly steps: readonly SubtreeStep[];
-  /** The first transaction, and each one whose predecessor is not logged. */
-  readonly starts: readonly TransactionMark[];
-  readonly lastZxid: bigint;
-}
+/** The operator must choose. `limits`: what the search has not seen, a clause each. */
+export type OpenDeletion = Extract<DeletionChoice, { readonly candidates: unknown }> & {
+  readonly limits: readonly string[];
+};
 
-/** The plan names a deletion up to so long before the cut: it can have been a first try. */
-const nearMs = 3_600_000;
-/** The search does not go on into older logs when it holds so many steps. */
-const maxSteps = 1_000_000;
+/** Logs that are so much older than a deletion of the whole subtree are not read. */
+const searchedBeforeMs = 24 * 3_600_000;
 
-/** Throws as `open` does. */
-export async function findDeletion(disk: DiskFiles, path: string): Promise<CutPlace> {
-  const { steps, starts } = await readBack(disk, path);
-  const deletion = lastDeletion(steps);
-  if (deletion === undefined) {
-    const since = starts[0] ? `since ${markWords(starts[0])}` : 'in its logs';
-    const gaps = starts.length > 1 ? ', but its logs have gaps' : '';
-    return {
-      kind: 'miss',
-      reason: `no transaction ${since} deletes ${path} or a znode below it${gaps}. Check the spelling. If the client has a chroot, put that before the path`,
-    };
+/** `disks`: they have one history. Read-only. */
+export async function findDeletion(
+  disks: readonly DiskFiles[],
+  path: string,
+): Promise<CutPlace | OpenDeletion> {
+  const log = await readSubtreeLog(disks, path, (part) => reachesBeforeWholeDeletion(part, path));
+  const { steps, ranges, unread } = log;
+  const gaps = ranges.map(({ first }) => first).filter(({ zxid }) => !isFirstOfAll(zxid));
+  const unreadWords = unread.map(({ name, reason }) => `the logs of ${name} can't be read: ${reason}`);
+  const choice = chooseDeletion(steps, path, gaps.length === 0);
+  if (choice.kind === 'none') {
+    const since = ranges[0] ? `since ${markWords(ranges[0].first)}` : 'in the logs';
+    const none = `no transaction ${since} deletes ${path} or a znode below it${ranges.length > 1 ? ', but the logs have gaps' : ''}. Check the spelling. If the client has a chroot, put that before the path`;
+    const hasReadNothing = ranges.length === 0 && unread.length > 0;
+    return { kind: 'miss', reason: compact([...unreadWords, !hasReadNothing && none]).join('; ') };
   }
-  const { first, last } = deletion;
-  const notes = deletionNotes(path, steps, deletion);
-  const gap = starts.findLast(({ zxid, at }) => !isFirstOfAll(zxid) && at > first.at - maxDeletionPauseMs);
-  const isSeen = gap === undefined || (await isBeginningLogged(disk, steps, gap, first));
+  if (choice.kind !== 'chosen') {
+    const unseen = gaps.slice(-1).map((gap) => `the search lacks transactions before ${markWords(gap)}`);
+    return { ...choice, limits: [...unseen, ...unreadWords] };
+  }
+  const { first, last } = choice.deletion;
+  const gap = gaps.findLast(({ at }) => at > first.at - maxDeletionPauseMs);
+  const isSeen =
+    gap === undefined || (gap.zxid <= first.zxid && (await isBeginningLogged(disks, steps, gap, first)));
   const doubt = isSeen
     ? null
     : `The logs lack transactions before ${markWords(gap)}, so ${gap.zxid > last.zxid ? 'they can lack a later deletion' : 'the deletion can have begun earlier'}.`;
+  const notes = [
+    ...deletionNotes(path, choice),
+    ...unreadWords.map((words) => `The search can have missed a deletion, because ${words}.`),
+  ];
   return { kind: 'found', zxid: first.zxid, notes, doubt };
 }
 
-/** Names the chosen deletion, the one just before it, and a larger one. */
-function deletionNotes(path: string, steps: readonly SubtreeStep[], chosen: Deletion): readonly string[] {
-  const { first, last } = chosen;
-  const earlier = deletionUpTo(
-    steps,
-    steps.findLastIndex(
-      ({ deleted, zxid, at }) => deleted > 0 && zxid < first.zxid && at > first.at - nearMs,
-    ),
-  );
-  const largest = largestDeletion(steps.filter(({ zxid }) => zxid < first.zxid));
-  const later = largestDeletion(steps.filter(({ zxid }) => zxid > last.zxid));
+function reachesBeforeWholeDeletion({ steps, ranges }: SubtreeLog, path: string): boolean {
+  const horizon = (ranges[0]?.first.at ?? Infinity) + searchedBeforeMs;
+  if (!steps.some(({ at, deleted }) => at > horizon && deleted.includes(path))) return false;
+  const choice = chooseDeletion(steps, path, false);
+  if (choice.kind !== 'chosen') return false;
+  const { deletesTop, missing, first } = choice.deletion;
+  // The deletion of an empty znode can have followed the mistake much later.
+  return deletesTop && missing > 1 && first.at > horizon;
+}
+
+/** Names the chosen deletion, and its neighbours that are no routine. */
+function deletionNotes(
+  path: string,
+  { deletion, others }: Extract<DeletionChoice, { readonly kind: 'chosen' }>,
+): readonly string[] {
+  const { zxid, at } = deletion.first;
+  const notable = others.filter(({ isRoutine, missing }) => !isRoutine && missing > 0);
+  const earlier = notable.findLast(({ first, last }) => first.zxid < zxid && last.at > at - nearMs);
+  const later = notable.findLast(({ first }) => first.zxid > zxid);
   return compact([
-    `${last.deletesTop ? `The last deletion of ${path}` : `The logs do not delete ${path} itself. The last deletion below it`} ${deletionWords(chosen)}.`,
-    largest !== undefined &&
-      largest.znodes > chosen.znodes &&
-      largest.first !== earlier?.first &&
-      `A larger deletion there is not undone. It ${deletionWords(largest)}. If that is the mistake, use --before ${zxidText(largest.first.zxid)} instead.`,
+    `The deletion ${deletion.deletesTop ? 'of' : 'below'} ${path} ${deletionWords(deletion)}.`,
     earlier !== undefined &&
-      `The deletion before it is not undone. It ${deletionWords(earlier)}. If that belongs to the mistake, use --before ${zxidText(earlier.first.zxid)} instead.`,
+      `A smaller deletion before it is not undone. It ${deletionWords(earlier)}. If that belongs to the mistake, use --before ${zxidText(earlier.first.zxid)} instead.`,
     later !== undefined &&
-      `${path} was created again, and the largest deletion since then ${deletionWords(later)}. To go back only that far, use --before ${zxidText(later.first.zxid)} instead.`,
+      `A smaller deletion after it ${deletionWords(later)}. To go back only that far, use --before ${zxidText(later.first.zxid)} instead.`,
   ]);
 }
 
-function deletionWords({ first, znodes }: Deletion): string {
-  return `began with ${markWords(first)}, and removed ${countWords(znodes, 'znode')}`;
+/** `began with 0x108 from …, and removed 40 znodes (first /jobs/1), of which 38 are still missing`. */
+export function deletionWords(deletion: Deletion): string {
+  const { first, znodes, missing } = deletion;
+  const rest =
+    missing === znodes || znodes === 1
+      ? ''
+      : `, of which ${missing} ${missing === 1 ? 'is' : 'are'} still missing`;
+  return `began with ${markWords(first)}, and removed ${removedWords(deletion)}${rest}`;
+}
+
+export function removedWords({ znodes, path }: Deletion): string {
+  return `${countWords(znodes, 'znode')} (${znodes === 1 ? '' : 'first '}${path})`;
 }
 
 /** Whether the session of the first step has begun, or has written in the subtree, between the gap and that step. */
 async function isBeginningLogged(
-  disk: DiskFiles,
+  disks: readonly DiskFiles[],
   steps: readonly SubtreeStep[],
   gap: TransactionMark,
-  first: SubtreeStep,
+  first: Deletion['first'],
 ): Promise<boolean> {
   if (
     steps.some(
-      ({ writes, session, zxid }) =>
-        writes && session === first.session && zxid >= gap.zxid && zxid < first.zxid,
+      ({ deleted, session, zxid }) =>
+        deleted.length === 0 && session === first.session && zxid >= gap.zxid && zxid < first.zxid,
     )
   )
     return true;
-  const own = await firstLogged(
-    disk,
-    gap.zxid,
-    ({ zxid, content }) => zxid >= first.zxid || sessionIn(content) === first.session,
-  );
-  return own !== undefined && own.zxid < first.zxid && opensSession(own.content);
-}
-
-/** Reads one log after the other, the newest first, until they reach well before a deletion of the top znode. */
-async function readBack(disk: DiskFiles, path: string): Promise<Omit<SubtreeLog, 'lastZxid'>> {
-  let steps: readonly SubtreeStep[] = [];
-  let starts: readonly TransactionMark[] = [];
-  for (const file of newestFirst(disk.listing.files, 'log')) {
-    const older = await subtreeLog(disk, file, path);
-    if (older.starts.length === 0) continue;
-    const joins = starts[0] !== undefined && canFollow(older.lastZxid, starts[0].zxid);
-    steps = [...older.steps, ...steps.filter(({ zxid }) => zxid > older.lastZxid)];
-    starts = [...older.starts, ...starts.slice(joins ? 1 : 0)];
-    const first = steps.some(({ deletesTop }) => deletesTop) ? lastDeletion(steps)?.first : undefined;
-    if (steps.length > maxSteps || (starts[0]?.at ?? 0) < (first?.at ?? 0) - nearMs) break;
+  for (const disk of disks) {
+    // A disk that can't be read shows no beginning, so the doubt stays.
+    const own = await firstLogged(
+      disk,
+      gap.zxid,
+      ({ zxid, content }) => zxid >= first.zxid || sessionIn(content) === first.session,
+    ).catch(() => undefined);
+    if (own !== undefined && own.zxid < first.zxid && opensSession(own.content)) return true;
   }
-  return { steps, starts };
-}
-
-async function subtreeLog({ open }: DiskFiles, file: DiskFile, top: string): Promise<SubtreeLog> {
-  const [steps, starts]: [SubtreeStep[], TransactionMark[]] = [[], []];
-  const below = top === '/' ? top : `${top}/`;
-  let lastZxid = 0n;
-  await forEachRecord(new ByteWindow(open(file, 'all')), (content) => {
-    const mark = markIn(content);
-    if (mark.zxid <= lastZxid) return;
-    if (starts.length === 0 || !canFollow(lastZxid, mark.zxid)) starts.push(mark);
-    lastZxid = mark.zxid;
-    const changes = requestedChanges(content).filter(({ path }) => path === top || path.startsWith(below));
-    const deletions = changes.filter(({ kind }) => kind === 'delete');
-    if (changes.length > 0)
-      steps.push({
-        ...mark,
-        session: sessionIn(content),
-        deleted: deletions.length,
-        deletesTop: deletions.some(({ path }) => path === top),
-        writes: deletions.length < changes.length,
-      });
-  });
-  return { steps, starts, lastZxid };
+  return false;
 }

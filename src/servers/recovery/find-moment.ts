@@ -1,15 +1,22 @@
 // Chooses the disk, the backup or the archive that reaches back to the moment of `--before` or `--before-delete`.
 
 import { ownNode } from '../../clients/zookeeper/access.js';
+import type { OfferedCommand } from '../../engine/contract/next-command.js';
+import { compact } from '../../model/compact.js';
 import { invariant } from '../../model/invariant.js';
+import { countWords, formatList } from '../../model/wording.js';
 import { pastMomentWords, recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
 import type { RecoverySource, SourcePlace, PastMoment } from '../../planner/recovery/recovery.js';
 import type { BackupManifest } from '../archive/manifest.js';
 import type { DiskContent } from '../disk/disk-content.js';
 import { zxidText, type DiskFiles, sizeOf } from '../disk/disk-files.js';
 import { unknownBecause, readingProgress, countingOpen } from '../disk/read-disk.js';
-import { cutDisk } from '../moment/cut-disk.js';
+import { cutDisk, type WantedCut } from '../moment/cut-disk.js';
+import type { Deletion } from '../moment/deletion-steps.js';
+import { deletionWords, findDeletion, type OpenDeletion, removedWords } from '../moment/find-deletion.js';
+import { subtreeSizeWords } from '../moment/subtree-size.js';
 import { type ReadSource, readOnce, sourceFacts, type ReadingHosts } from './read-sources.js';
+import { recoverCommandLine } from './recovery-request.js';
 import {
   diskOptions,
   type SourceSearch,
@@ -33,28 +40,65 @@ export interface FoundSource {
   readonly notes: readonly string[];
 }
 
-/** Each member purges and writes snapshots at its own times. So the first candidate without damage and doubt wins. Read-only. */
+/** Why each candidate can't give the moment, a line each. */
+interface Misses {
+  readonly kind: 'misses';
+  readonly lines: readonly string[];
+}
+
+/** `whole`: the candidate that was cut. */
+type CutSource = FoundSource & { readonly whole: SourceCandidate };
+
+/** Read-only. */
 export async function findMoment(
-  { say, cluster }: ReadingHosts,
+  hosts: ReadingHosts,
   search: SourceSearch,
   candidates: readonly SourceCandidate[],
   before: PastMoment,
 ): Promise<FoundSource | SourceRefused> {
-  const acceptsDamage = search.request.overrides.includes('--allow-damaged-source');
-  const [lesser, misses]: [FoundSource[], string[]] = [[], []];
-  for (const {
-    place,
-    content: { at, files, highestEpoch },
-  } of candidates) {
-    const open = countingOpen(at, readingProgress(`${at.name}: searched`, sizeOf(files), say));
-    const options = {
-      acceptsDamage,
-      ownNode: ownNode({ node: cluster.security?.node }),
-      read: (part: DiskFiles) => readOnce(part, say),
-    };
-    const result = await cutDisk({ ...at, open }, before, options).catch(unknownBecause);
+  const cutAt = (wanted: WantedCut) => cutBestCandidate(hosts, search, candidates, wanted);
+  if (before.kind !== 'deletion') {
+    const found = await cutAt(before);
+    return found.kind === 'found' ? found : momentNotFound(search, candidates, before, found.lines);
+  }
+  const place = await findDeletion(
+    candidates.map(({ content }) => searchedDisk(hosts, content)),
+    before.path,
+  );
+  if (place.kind === 'miss') {
+    const places = formatList(candidates.map((one) => recoverySourceWords(one.place)));
+    return momentNotFound(search, candidates, before, [`${places}: ${place.reason}`]);
+  }
+  if (place.kind !== 'found') return deletionNotChosen(search, before.path, place, cutAt);
+  // No other candidate can remove this doubt: the search has read the logs of all.
+  const notes = compact([...place.notes, place.doubt ?? false]);
+  const found = await cutAt({ ...before, place: { ...place, notes, doubt: null } });
+  if (found.kind !== 'found') return momentNotFound(search, candidates, before, [...notes, ...found.lines]);
+  return { ...found, notes: [await sizeNote(before.path, found), ...found.notes] };
+}
+
+function searchedDisk({ say }: ReadingHosts, { at, files }: SourceCandidate['content']): DiskFiles {
+  return { ...at, open: countingOpen(at, readingProgress(`${at.name}: searched`, sizeOf(files), say)) };
+}
+
+/** Each member purges and writes snapshots at its own times. So the first candidate without damage and doubt wins. */
+async function cutBestCandidate(
+  hosts: ReadingHosts,
+  search: SourceSearch,
+  candidates: readonly SourceCandidate[],
+  wanted: WantedCut,
+): Promise<CutSource | Misses> {
+  const options = {
+    acceptsDamage: search.request.overrides.includes('--allow-damaged-source'),
+    ownNode: ownNode({ node: hosts.cluster.security?.node }),
+    read: (part: DiskFiles) => readOnce(part, hosts.say),
+  };
+  const [lesser, lines]: [CutSource[], string[]] = [[], []];
+  for (const whole of candidates) {
+    const { place } = whole;
+    const result = await cutDisk(searchedDisk(hosts, whole.content), wanted, options).catch(unknownBecause);
     if (result.kind !== 'found') {
-      misses.push(
+      lines.push(
         `${recoverySourceWords(place)}${result.kind === 'unknown' ? " can't be read" : ''}: ${result.reason}`,
       );
       continue;
@@ -62,22 +106,83 @@ export async function findMoment(
     const { zxid, cut, content, notes, doubt } = result;
     const facts = sourceFacts(content);
     invariant(facts !== null, 'a disk that was cut has data');
-    const found: FoundSource = {
+    const found: CutSource = {
       kind: 'found',
       source: { ...place, ...facts, before: zxidText(zxid), cut },
       // Clients have seen the epochs after the cut too.
-      content: { ...content, highestEpoch, at },
+      content: { ...content, highestEpoch: whole.content.highestEpoch, at: whole.content.at },
       notes: doubt === null ? notes : [...notes, doubt],
+      whole,
     };
     if (doubt === null && content.damage === null) return found;
     lesser.push(found);
   }
-  return (
-    lesser.find(({ content }) => content.damage === null) ??
-    lesser[0] ??
-    momentNotFound(search, candidates, before, misses)
-  );
+  return lesser.find(({ content }) => content.damage === null) ?? lesser[0] ?? { kind: 'misses', lines };
 }
+
+/** An archive or a backup does not show what the path has now. */
+async function sizeNote(path: string, { content, whole }: CutSource): Promise<string> {
+  const { open } = whole.content.at;
+  const isPresent = whole.place.kind === 'disk' && whole.content.damage === null;
+  const end = isPresent ? 'Now' : `At the end of ${recoverySourceWords(whole.place)}`;
+  const last = await subtreeSizeWords(open, whole.content, path);
+  return `${end}, ${path} ${last}. At the cut, it ${await subtreeSizeWords(open, content, path)}.`;
+}
+
+/** For each one, the files are read up to its cut. */
+const shownDeletions = 5;
+
+const byTime = (one: Deletion, other: Deletion): number => Number(one.first.zxid - other.first.zxid);
+
+/** Offers a command only for a deletion that the files reach. */
+async function deletionNotChosen(
+  search: SourceSearch,
+  path: string,
+  { kind, candidates, limits }: OpenDeletion,
+  cutAt: (wanted: WantedCut) => Promise<CutSource | Misses>,
+): Promise<SourceRefused> {
+  const { request } = search;
+  // A mistake in many small parts begins with the earliest one.
+  const shown = new Set([
+    ...candidates.slice(0, shownDeletions - 1),
+    ...candidates.toSorted(byTime).slice(0, 1),
+  ]);
+  for (const deletion of candidates) if (shown.size < shownDeletions) shown.add(deletion);
+  const [seen, commands]: [string[], OfferedCommand[]] = [[], []];
+  for (const deletion of [...shown].toSorted(byTime)) {
+    const before = { kind: 'zxid', zxid: zxidText(deletion.first.zxid) } as const;
+    const found = await cutAt(before);
+    const words = `a deletion ${deletionWords(deletion)}`;
+    seen.push(found.kind === 'found' ? words : `${words}. It can't be undone from ${found.lines.join('; ')}`);
+    if (found.kind === 'found')
+      commands.push({
+        command: recoverCommandLine({ ...request, source: { ...request.source, before } }),
+        purpose: `go back to before the deletion of ${removedWords(deletion)}`,
+      });
+  }
+  const further = candidates.length - shown.size;
+  const message =
+    kind === 'several'
+      ? `${candidates.length} deletions in ${path} can be the mistake, so you must choose one`
+      : `the deletions in ${path} look like routine: they removed only locks, items of a queue, or ephemeral or expired znodes`;
+  const next = compact([
+    commands.length > 1 && 'a command also undoes all later deletions, and gives up all later writes',
+    'if you know when the mistake began, use --before TIME. If you know a deeper path that it has removed, name that path',
+    limits.length > 0 && olderArchive,
+  ]);
+  const { failure } = sourceRefusal(search, message, next, commands);
+  return {
+    kind: 'refused',
+    failure: {
+      ...failure,
+      seen: compact([...seen, further > 0 && countWords(further, 'further deletion'), ...limits]),
+      expected: 'one deletion that has removed the missing znodes',
+    },
+  };
+}
+
+const olderArchive =
+  'for a mistake from before the logs, name an archive from before it with --from-file FILE, and name no moment';
 
 function momentNotFound(
   search: SourceSearch,

@@ -8,12 +8,13 @@ const string = (text: string): Buffer => Buffer.concat([int(Buffer.byteLength(te
 
 export const secretValue = 'a secret value';
 
-/** `what`: `open`, `create PATH`, `set PATH`, `acl PATH` or `delete PATH`. By default, a zxid is also the time in seconds. */
+/** `what`: `open`, `create PATH`, `ephemeral PATH`, `set PATH`, `acl PATH` or `delete PATH`. By default, a zxid is also the time in seconds. */
 export function change(id: number, what: string, session = 1, at = id * 1000): Buffer {
   const [kind = '', path = ''] = what.split(' ');
   const body = {
     open: [int(-10), int(0)],
     create: [int(1), string(path), string(secretValue), int(0), Buffer.alloc(1), int(1)],
+    ephemeral: [int(1), string(path), string(secretValue), int(0), Buffer.of(1), int(1)],
     delete: [int(2), string(path)],
     set: [int(5), string(path), string(secretValue), int(1)],
     acl: [int(7), string(path), int(0), int(1)],
