@@ -28,7 +28,10 @@ async function labWithClients(servers: readonly string[], options: Parameters<ty
   };
   const eventsOf = async (name: string) => ((await kazoo('events')) as Record<string, string[]>)[name];
   const archive = join(lab.home, 'backup.tar.gz');
-  const backUp = async () => expect(await lab.command('backup', archive)).toMatchObject({ status: 0 });
+  const backUp = async () => {
+    const { status, err } = await lab.command('backup', archive);
+    expect(status, err).toBe(0);
+  };
   return { ...lab, all, kazoo, connect, eventsOf, archive, backUp };
 }
 
