@@ -142,8 +142,8 @@ function unknownToVersion(
   ]).find(({ since }) => compareVersions(version, since) < 0);
 }
 
-/** What a server without data keeps in its heap. */
-const emptyServerBytes = 8 * 1024 ** 2;
+/** What a server without data keeps in its heap. With it, real servers of 3.8.0 have started with 1.0 to 1.2 times the sum. */
+const emptyServerBytes = 6 * 1024 ** 2;
 
 /** The least heap with which a server can load the tree. `regionBytes`: see {@link ServerHeap}. */
 export function leastHeapBytes({ heap }: Tree, version: string, regionBytes: number | null): number {

@@ -17,7 +17,7 @@ async function labWithClients(servers: readonly string[], options: Parameters<ty
   const all = [...servers, ...(options.observers ?? []).map(({ address }) => address)];
   await lab.order('kill', ...all);
   for (const server of all)
-    appendFileSync(viewOf(lab.lab.cluster, server).configurationPath, '\nmaxSessionTimeout=120000\n');
+    appendFileSync(viewOf(lab.lab.cluster, server).configurationPath, '\nmaxSessionTimeout=40000\n');
   await lab.start(...all);
   const kazoo = converse('/usr/bin/python3', [
     join(import.meta.dirname, '../../support/zookeeper/kazoo_locks.py'),

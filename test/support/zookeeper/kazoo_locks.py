@@ -22,7 +22,8 @@ clients, locks, events = {}, {}, {}
 
 def connect(name, hosts):
     retry = KazooRetry(max_tries=-1, delay=0.05, max_delay=0.2)
-    clients[name] = KazooClient(hosts, timeout=120, connection_retry=retry)
+    # It also limits the wait for a server that has accepted the connection while it started.
+    clients[name] = KazooClient(hosts, timeout=40, connection_retry=retry)
     clients[name].start(60)
     events[name] = []
     clients[name].add_listener(lambda state: events[name].append(str(state)))
