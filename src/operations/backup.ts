@@ -4,9 +4,12 @@ import { resolve } from 'node:path';
 import { Writable } from 'node:stream';
 import * as z from 'zod';
 import { withReachabilityMonitor } from '../clients/reachability-monitor.js';
+import { withClusterFile } from '../engine/contract/member-checks.js';
 import { spell } from '../engine/contract/next-command.js';
+import { capital } from '../model/wording.js';
 import type { SavedBackup } from '../output/recovery/backup-document.js';
 import type { ArchiveOutput, NoBackup } from '../servers/archive/take-backup.js';
+import { backupWarnings } from './backup/backup-warnings.js';
 import { intoNewFile, intoStream } from './backup/archive-output.js';
 import { clusterFile, readClusterInOutage } from './cluster/cluster-file.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
@@ -24,17 +27,19 @@ const requestSchema = z.strictObject({
 
 export type BackupOptions = z.input<typeof requestSchema>;
 
-/** `saved`: the archive is intact, and has each write that was acknowledged before the call. */
+/** `saved`: the archive is intact, and has each write that was acknowledged before the call. Read its `warnings`. */
 export type BackupOutcome = { readonly kind: 'saved'; readonly backup: SavedBackup } | Failed;
 
 /** Writes the snapshots and logs of one member as a tar.gz. It stops no server, and changes no znode. */
 export function backup(options: BackupOptions, operator: Operator = {}): Promise<BackupOutcome> {
   return operate(requestSchema, options, operator, async (context, { cluster, file }) => {
-    const fill = (output: ArchiveOutput) => copyCluster(context, cluster, output);
+    const fill = (output: ArchiveOutput) =>
+      copyCluster(context, cluster, output, typeof file === 'string' ? file : null);
     const saved =
       typeof file === 'string'
         ? { ...(await intoNewFile(file, fill)), file: resolve(file) }
         : { ...(await intoStream(file, context.signal, fill)), file: null };
+    for (const warning of saved.warnings ?? []) context.warn(warning);
     return { kind: 'saved', backup: saved } as const;
   });
 }
@@ -43,6 +48,7 @@ async function copyCluster(
   context: OperationContext,
   named: string | undefined,
   output: ArchiveOutput,
+  file: string | null,
 ): Promise<Omit<SavedBackup, 'file'>> {
   const { signal, say, warn } = context;
   const createdAt = Date.now();
@@ -64,12 +70,13 @@ async function copyCluster(
   if (end.kind !== 'written') {
     refuseIfAborted(signal);
     const [fault, ...remedy] = noBackupWords(end, spell({ kind: 'status' }, named));
+    const repairs = end.differing.map((finding) => capital(withClusterFile(finding, named ?? '').remedy));
     throw notAsExpected(
       `There is no backup: ${fault}.`,
-      ...[...end.seen, ...remedy].map((line) => `  ${line}`),
+      ...[...end.seen, ...repairs, ...remedy].map((line) => `  ${line}`),
     );
   }
-  const { manifest, leftOut } = end;
+  const { manifest, leftOut, count, compared, agreement } = end;
   const notes = [
     ...leftOut.map(
       (reason) =>
@@ -81,7 +88,14 @@ async function copyCluster(
           "The archive has only ZooKeeper's data, and nothing of Mesos' logs or of the other stores of the masters.",
         ]),
   ];
-  return { ...manifest, notes };
+  return {
+    ...manifest,
+    notes,
+    compared,
+    differing: agreement.differing.flatMap(({ host }) => host ?? []),
+    fall: count.kind === 'counted' ? count.fall : null,
+    warnings: backupWarnings(end, file, named ?? ''),
+  };
 }
 
 /** What has failed, and then what helps. */
@@ -97,6 +111,12 @@ function noBackupWords({ kind }: NoBackup, status: string): readonly string[] {
       return [
         'two members lead, and both accept writes, so no disk has all of them',
         `To see what helps: ${spell({ kind: 'explain', code: 'two-leaders' })}`,
+      ];
+    case 'no-majority':
+      return [
+        'the members have different data, and no majority shows which are right',
+        `To see what helps: ${spell({ kind: 'explain', code: 'data-differ' })}`,
+        'To keep the disks as they are, copy the folders version-2 of each member.',
       ];
     case 'none-whole':
       return ['no member has given an intact copy', `To check the members and their disks: ${status} --deep`];

@@ -1,9 +1,16 @@
 // `verifyBackup`: reads an archive to its end, as a recovery would.
 
 import * as z from 'zod';
+import { shellWord } from '../model/shell-word.js';
 import type { BackupVerification } from '../output/recovery/backup-verification.js';
-import { type BroughtStream, broughtDisk } from '../servers/brought/brought-disk.js';
-import { readDisk } from '../servers/disk/read-disk.js';
+import { isUsable } from '../planner/recovery/choose-disk.js';
+import { type BroughtDisk, type BroughtStream, broughtDisk } from '../servers/brought/brought-disk.js';
+import { readZnodeHistory } from '../servers/brought/znode-history.js';
+import { type DiskContent, partBytes } from '../servers/disk/disk-content.js';
+import { countingOpen, readDisk, readingProgress, unknownBecause } from '../servers/disk/read-disk.js';
+import { compareSnapshotDigest, withSnapshotDigest } from '../servers/disk/snapshot-digest.js';
+import { readTree } from '../servers/tree/read-tree.js';
+import { fallWarning, uncountedWarning } from './backup/backup-warnings.js';
 import { type OperationContext, lineSchema, commonFields, operate } from './operate.js';
 import type { Operator } from './operator.js';
 import { type Failed, refuseIfAborted, badInput, notAsExpected } from './problem.js';
@@ -26,7 +33,7 @@ export type VerifyBackupOptions = z.input<typeof requestSchema>;
 export type VerifyBackupOutcome =
   { readonly kind: BackupVerification['verdict']; readonly verification: BackupVerification } | Failed;
 
-/** Checks the archive, its manifest, and the chain of its transactions. It reaches no server. */
+/** Checks the archive, its manifest, the chain of its transactions and their digests, and counts its znodes. It reaches no server. */
 export function verifyBackup(
   options: VerifyBackupOptions,
   operator: Operator = {},
@@ -53,11 +60,21 @@ async function judge(
     if (fault === 'not-judged') throw badInput(`${reason}.`, `  It was not verified: ${remedy}.`);
     return { verdict: 'unusable', fault: { reason, remedy }, last: null, manifest: null };
   }
-  const content = await readDisk(files, { transfer: 'as-needed', say });
+  const unread = (reason: string) => notAsExpected(`${files.name} can't be read: ${reason}.`);
+  const reading = await readDisk(files, { transfer: 'as-needed', say });
   refuseIfAborted(signal);
-  if (content.kind === 'unknown') throw notAsExpected(`${files.name} can't be read: ${content.reason}.`);
+  if (reading.kind === 'unknown') throw unread(reading.reason);
+  const digests = await compareSnapshotDigest(files, reading).catch(unknownBecause);
+  refuseIfAborted(signal);
+  if (digests.kind === 'unknown') throw unread(digests.reason);
+  const content = withSnapshotDigest(reading, digests);
   const [{ disk }, { manifest }] = [content, files];
-  if (disk.kind === 'data') return { verdict: 'whole', fault: null, last: disk.last, manifest };
+  const found = isUsable(disk) && {
+    digests: digests.kind,
+    ...(await znodeFacts(files, content, typeof file === 'string' ? file : null, say)),
+  };
+  refuseIfAborted(signal);
+  if (disk.kind === 'data') return { verdict: 'whole', fault: null, last: disk.last, manifest, ...found };
   const reason = content.damage?.reason ?? 'it has no snapshot with data, and no transaction';
   if (disk.kind !== 'damaged')
     return { verdict: 'unusable', fault: { reason, remedy: 'use another backup' }, last: null, manifest };
@@ -66,5 +83,27 @@ async function judge(
       ? 'the snapshot is valid, but can have only parts of the writes during which it was made. Prefer a backup with logs'
       : 'use another backup';
   const remedy = `${better}. If you have none, \`succession recover\` takes this one with --allow-damaged-source`;
-  return { verdict: 'damaged', fault: { reason, remedy }, last: disk.last, manifest };
+  return { verdict: 'damaged', fault: { reason, remedy }, last: disk.last, manifest, ...found };
+}
+
+/** `path`: null for a stream. */
+async function znodeFacts(
+  files: BroughtDisk,
+  content: DiskContent,
+  path: string | null,
+  say: OperationContext['say'],
+): Promise<Pick<BackupVerification, 'znodes' | 'fall' | 'warnings'>> {
+  const onBytes = readingProgress(`${files.name}: counted the znodes in`, partBytes(content.needed), say);
+  const tree = await readTree(countingOpen(files, onBytes), content.needed);
+  if (tree.kind === 'unknown') return { warnings: [uncountedWarning(tree.reason)] };
+  const { znodes } = tree;
+  const history = await readZnodeHistory(files, content, say);
+  if ('reason' in history)
+    return {
+      znodes,
+      warnings: [`Its logs were not searched for a fall of the number of znodes: ${history.reason}.`],
+    };
+  const fall = history.fallTo(znodes);
+  const source = `--from-${files.form} ${path === null ? 'FILE' : shellWord(path)}`;
+  return { znodes, fall, warnings: fall === null ? [] : [fallWarning(fall, source)] };
 }

@@ -27,7 +27,7 @@ export const damageSchema = z.object({
    * - `short`: the last log is cut off, or a snapshot shows later transactions than the logs have.
    * - `no-logs`: there is no log, as if its disk were not mounted.
    * - `unreadable`: a file can't be read.
-   * - `unproved`: all files are valid, but transactions can be missing before the first one of an epoch.
+   * - `unproved`: all files are valid, but transactions can be missing before the first one of an epoch, or in the snapshot.
    */
   kind: z.enum(['gap', 'short', 'no-logs', 'unreadable', 'unproved']),
   /** The file and the missing range, for people. */

@@ -21,7 +21,9 @@ import { unprovedChanges } from '../disk/epoch-changes.js';
 import type { LogScan, RecordRun } from '../disk/formats/log-format.js';
 import type { SnapshotScan } from '../disk/formats/snapshot-format.js';
 import { readDisk, scanFiles } from '../disk/read-disk.js';
+import { compareSnapshotDigest } from '../disk/snapshot-digest.js';
 import { type FilePart, piecesOf, type ScannedLog } from '../disk/transaction-chain.js';
+import { type HistoryReach, historyStart, maxSnapshots, reachOf } from './history-reach.js';
 
 /** Each function can throw {@link DiskUnknownError}. */
 export interface RunningMember {
@@ -44,7 +46,13 @@ export interface ChosenPart extends FilePart {
 export interface ChosenParts {
   readonly disk: DiskFiles;
   readonly last: LastTransaction;
-  /** The newest snapshot, and the logs from there to `last`. */
+  /** Whether that transaction has a digest. */
+  readonly hasDigest: boolean;
+  /** Whether the logs do not lead from the oldest snapshot to `last`. */
+  readonly hasGap: boolean;
+  /** Null: no snapshot leads to earlier moments. */
+  readonly reach: HistoryReach | null;
+  /** The logs from the newest snapshot to `last`, the oldest first, and then that snapshot. */
   readonly needed: readonly ChosenPart[];
   /** What leads to earlier moments, the newest first. */
   readonly older: readonly ChosenPart[];
@@ -52,8 +60,6 @@ export interface ChosenParts {
   readonly leftOut: readonly string[];
 }
 
-/** The default of `autopurge.snapRetainCount`. */
-const maxSnapshots = 3;
 const maxWaitsForLog = 3;
 
 /** Throws {@link DiskUnknownError} if this member can't give a whole backup now, or as `open` does. */
@@ -71,10 +77,17 @@ export async function chooseParts(member: RunningMember): Promise<ChosenParts> {
     [...snapshots, ...parts].some((part) => part.file === file && part.from <= from);
   if (!content.needed.every(isChosen)) throw new DiskUnknownError(`its files are not intact: ${flaw}`);
   const reachesBack = flaw === null ? 0n : (parts[0]?.scan.runs[0]?.first.zxid ?? 0n) - 1n;
+  const start = historyStart(
+    parts.flatMap(({ scan }) => scan.runs.map(({ first, last }) => ({ first: first.zxid, last: last.zxid }))),
+    snapshots.map(({ file }) => file),
+  );
   return {
     disk,
     last: content.last,
-    needed: [...snapshots, ...parts].filter(isNeeded),
+    hasDigest: content.hasDigest,
+    hasGap: start !== 'empty-tree' && start !== snapshots.at(-1)?.file,
+    reach: start && reachOf(start, disk.listing),
+    needed: [...parts, ...snapshots].filter(isNeeded),
     older: [...parts, ...snapshots.filter(({ file }) => file.zxid >= reachesBack)]
       .filter((part) => !isNeeded(part))
       .toSorted((a, b) => Number(b.file.zxid - a.file.zxid)),
@@ -88,16 +101,14 @@ async function wholeContent(
   files: readonly { readonly file: DiskFile; readonly scan: FileScan }[],
   committed: bigint,
   say: RunningMember['say'],
-): Promise<{ needed: readonly FilePart[]; last: LastTransaction }> {
+): Promise<{ needed: readonly FilePart[]; last: LastTransaction; hasDigest: boolean }> {
   const scans = new Map(files.map(({ file, scan }) => [file, scan]));
-  const content = await readDisk(
-    {
-      ...disk,
-      listing: { ...disk.listing, files: [...scans.keys()], strayFiles: [], absentLogs: [] },
-      scanInPlace: async (wanted) => wanted.flatMap((file) => scans.get(file) ?? []),
-    },
-    { transfer: 'as-needed', say },
-  );
+  const chosen: DiskFiles = {
+    ...disk,
+    listing: { ...disk.listing, files: [...scans.keys()], strayFiles: [], absentLogs: [] },
+    scanInPlace: async (wanted) => wanted.flatMap((file) => scans.get(file) ?? []),
+  };
+  const content = await readDisk(chosen, { transfer: 'as-needed', say });
   if (content.kind === 'unknown') throw new DiskUnknownError(content.reason);
   if (content.damage !== null)
     throw new DiskUnknownError(`its files are not intact: ${content.damage.reason}`);
@@ -109,7 +120,9 @@ async function wholeContent(
   );
   if (received !== undefined)
     throw new DiskUnknownError(`some transactions can be only in ${received.name}, which is new or damaged`);
-  return { needed: content.needed, last: content.disk.last };
+  const digests = await compareSnapshotDigest(chosen, content);
+  if (digests.kind === 'differ') throw new DiskUnknownError(digests.reason);
+  return { needed: content.needed, last: content.disk.last, hasDigest: content.digest !== null };
 }
 
 /** A snapshot that is incomplete or gone is no fault: the server writes and purges them at any time. */

@@ -27,6 +27,8 @@ export const manifestSchema = z.object({
   /** The member whose files these are. */
   member: text,
   last: lastTransactionSchema,
+  /** The number of znodes after that transaction, as `srvr` counts them. Absent: they were not counted. */
+  znodes: z.int().min(0).optional(),
   /** All other files of the archive, with paths such as `version-2/log.100000001`. */
   files: z
     .array(z.object({ path: text, bytes: z.int().min(0), sha256: z.string().regex(/^[0-9a-f]{64}$/) }))

@@ -42,7 +42,7 @@ const usual: Files = {
   'snapshot.100000040': completeSnapshot,
   ...logOf(writes(1, 0x42, 0x50)),
 };
-const allNames = 'snapshot.40 log.32 log.42 snapshot.30 log.22 snapshot.20 log.12';
+const allNames = 'log.32 log.42 snapshot.40 snapshot.30 log.22 snapshot.20 log.12';
 const rubbish = Buffer.from('rubbish');
 const corrupt = Buffer.concat([rubbish, completeSnapshot]);
 const say = (): void => undefined;
@@ -138,20 +138,20 @@ test.for<[string, Scene, string, number]>([
   [
     'a purge',
     { atCopy: { 'snapshot.100000020': null, 'log.100000012': null } },
-    'snapshot.40 log.32 log.42 snapshot.30 log.22',
+    'log.32 log.42 snapshot.40 snapshot.30 log.22',
     2,
   ],
   [
     'a corrupt snapshot',
     { files: { 'snapshot.100000040': corrupt } },
-    'snapshot.30 log.22 log.32 log.42 snapshot.20 log.12 snapshot.10 log.01',
+    'log.22 log.32 log.42 snapshot.30 snapshot.20 log.12 snapshot.10 log.01',
     1,
   ],
-  ['an older log without content', { files: { 'log.100000022': '' } }, 'snapshot.40 log.32 log.42', 1],
+  ['an older log without content', { files: { 'log.100000022': '' } }, 'log.32 log.42 snapshot.40', 1],
   [
     'damage that the newest snapshot covers',
     { files: logOf(writes(1, 0x32, 0x35), rubbish, writes(1, 0x37, 0x41)) },
-    'snapshot.40 log.32 log.42',
+    'log.32 log.42 snapshot.40',
     1,
   ],
 ])('a backup succeeds despite %s', async ([, scene, names, notes]) => {

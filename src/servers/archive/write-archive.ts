@@ -3,18 +3,20 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { partBytes } from '../disk/disk-content.js';
-import { type DiskFiles, DiskUnknownError, UnreadableFileError } from '../disk/disk-files.js';
+import { type DiskFile, type DiskFiles, DiskUnknownError, UnreadableFileError } from '../disk/disk-files.js';
 import { logHeader, scanLog } from '../disk/formats/log-format.js';
 import { scanSnapshot } from '../disk/formats/snapshot-format.js';
 import { readingProgress } from '../disk/read-disk.js';
 import type { ChosenPart, ChosenParts } from './choose-parts.js';
 import { type BackupManifest, manifestName } from './manifest.js';
+import { PassingCount, type ZnodeCount } from './passing-count.js';
 import { type BeginEntry, type WriteBytes, writeTar } from './tar-writer.js';
 
 type ArchivedFile = BackupManifest['files'][number];
 
 export interface WrittenArchive {
   readonly manifest: BackupManifest;
+  readonly count: ZnodeCount;
   /** Why older files are left out, a clause each. */
   readonly leftOut: readonly string[];
 }
@@ -22,7 +24,7 @@ export interface WrittenArchive {
 /** Throws as `output` does, or {@link DiskUnknownError}. The needed files come first, before a purge can reach them. */
 export function writeArchive(
   { disk, last, needed, older, leftOut }: ChosenParts,
-  about: Omit<BackupManifest, 'last' | 'files'>,
+  about: Omit<BackupManifest, 'last' | 'znodes' | 'files'>,
   output: WriteBytes,
   say: (text: string) => void,
 ): Promise<WrittenArchive> {
@@ -30,10 +32,13 @@ export function writeArchive(
   return writeTar(output, async (beginEntry) => {
     const files: ArchivedFile[] = [];
     const absent: string[] = [];
+    const [counting, copied] = [new PassingCount({ needed, older }), new Set<DiskFile>()];
     for (const part of [...needed, ...older]) {
-      const copy = await copyPart(disk, part, beginEntry, onBytes);
-      if (copy.kind === 'copied') files.push(copy.file);
-      else if (needed.includes(part)) throw new DiskUnknownError(copy.reason);
+      const copy = await copyPart(disk, part, beginEntry, counting, onBytes);
+      if (copy.kind === 'copied') {
+        files.push(copy.file);
+        copied.add(part.file);
+      } else if (needed.includes(part)) throw new DiskUnknownError(copy.reason);
       else absent.push(copy.reason);
       if (copy.kind === 'absent' && part.file.kind === 'log') break;
     }
@@ -45,9 +50,10 @@ export function writeArchive(
     // A standalone server has no such files.
     for (const name of ['currentEpoch', 'acceptedEpoch'] as const)
       if (disk.listing[name] > 0) files.push(await addText(`version-2/${name}`, `${disk.listing[name]}`));
-    const manifest = { ...about, last, files };
+    const count = await counting.result(copied);
+    const manifest = { ...about, last, ...(count.kind === 'counted' && { znodes: count.znodes }), files };
     await addText(manifestName, `${JSON.stringify(manifest, null, 2)}\n`);
-    return { manifest, leftOut: [...leftOut, ...absent] };
+    return { manifest, count, leftOut: [...leftOut, ...absent] };
   });
 }
 
@@ -60,6 +66,7 @@ async function copyPart(
   { open }: DiskFiles,
   part: ChosenPart,
   beginEntry: BeginEntry,
+  counting: PassingCount,
   onBytes: (bytes: number) => void,
 ): Promise<PartCopy> {
   const { file, from, to } = part;
@@ -80,7 +87,7 @@ async function copyPart(
     }
   }
   try {
-    if (!(await isAsChosen(part, copying())) || received !== to - from)
+    if (!(await isAsChosen(part, copying(), counting)) || received !== to - from)
       throw new DiskUnknownError(`the copy of ${file.name} differs from the file that was checked`);
     return { kind: 'copied', file: { path, bytes, sha256: hash.digest('hex') } };
   } catch (error) {
@@ -91,8 +98,13 @@ async function copyPart(
   }
 }
 
-async function isAsChosen({ file, from, scan }: ChosenPart, chunks: AsyncIterable<Buffer>): Promise<boolean> {
+async function isAsChosen(
+  part: ChosenPart,
+  chunks: AsyncIterable<Buffer>,
+  counting: PassingCount,
+): Promise<boolean> {
+  const { file, from, scan } = part;
   return scan.kind === 'log'
-    ? isDeepStrictEqual((await scanLog(chunks, from)).runs, scan.runs)
-    : isDeepStrictEqual(await scanSnapshot(file.name, chunks), scan);
+    ? isDeepStrictEqual((await scanLog(chunks, from, counting.recordsOf(part))).runs, scan.runs)
+    : isDeepStrictEqual(await scanSnapshot(file.name, counting.through(part, chunks)), scan);
 }

@@ -42,6 +42,8 @@ export interface DiskContent {
   readonly epochChanges: readonly EpochChange[];
   /** The last transaction of which the snapshot can have parts. */
   readonly snapshotReach: bigint;
+  /** The digest that the snapshot has recorded for `snapshotReach`. Null: it has none. */
+  readonly snapshotDigest: string | null;
   /** Why the data are not intact, also of an unusable disk. */
   readonly damage: Damage | null;
   /** Damage that a server meets at its start, even if other files have the same transactions. */
@@ -76,6 +78,7 @@ interface Evidence {
   readonly skipped: readonly { readonly file: DiskFile; readonly scan: FileScan | undefined }[];
   readonly logs: readonly ScannedLog[];
   readonly snapshotReach: bigint;
+  readonly snapshotDigest: string | null;
   readonly chain: Chain;
 }
 
@@ -104,6 +107,7 @@ export function diskContent(
     longestBytes: chain.longestBytes,
     epochChanges: chain.epochChanges,
     snapshotReach,
+    snapshotDigest: evidence.snapshotDigest,
     damage,
     brokenFiles: [
       ...skipped.flatMap(({ file, scan }) => (scan?.kind === 'corrupt' ? [snapshotWords(file, scan)] : [])),
@@ -139,7 +143,10 @@ function evidenceOf(listing: DiskListing, scans: Scans, holes: readonly bigint[]
   const end = scan?.kind === 'snapshot' ? snapshotEnd(scan.tail) : null;
   const digest = end?.zxid === zxid ? end.digest : null;
   const chain = followChain({ reached: zxid, digest }, logs, listing.origin, holes);
-  return { listing, start, skipped, logs, snapshotReach: highest([zxid, end?.zxid ?? 0n]), chain };
+  const snapshotReach = highest([zxid, end?.zxid ?? 0n]);
+  // A server ignores a digest from before the name of the snapshot too (`DataTree.deserializeZxidDigest`).
+  const snapshotDigest = end?.zxid === snapshotReach ? end.digest : null;
+  return { listing, start, skipped, logs, snapshotReach, snapshotDigest, chain };
 }
 
 function highest(zxids: readonly bigint[]): bigint {

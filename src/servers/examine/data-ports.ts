@@ -10,7 +10,11 @@ import { withLimit } from '../../time/limit.js';
 import type { HistoryPorts } from './other-history.js';
 import type { DataPorts } from './same-data.js';
 
-export function dataPortsOf({ reach, signal: stop, observeService }: HistoryPorts): DataPorts {
+export function dataPortsOf({
+  reach,
+  signal: stop,
+  observeService,
+}: Pick<HistoryPorts, 'reach' | 'signal' | 'observeService'>): DataPorts {
   const inSession = <Result>(
     address: Address,
     work: (connection: Connection) => Promise<Result>,

@@ -17,7 +17,9 @@ import { type DigestTracks, trackDigests } from '../../engine/observe/digest-tra
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
+import { zxidText } from '../disk/disk-files.js';
 import { rebuildRemedy } from '../read/read-server.js';
+import { type CountSample, relateCounts } from './moving-counts.js';
 import { verdictAmong } from './rules.js';
 
 export interface DataPorts {
@@ -37,7 +39,7 @@ interface Comparison extends Pick<MemberChecks, 'dataCompared' | 'findings'> {
 
 /** `trackDigests` needs four samples for a verdict. A follower can be a transaction behind in some of them. */
 const maxRounds = 10;
-/** Each write between two samples spoils an attempt, and so does each session that another check opens. */
+/** While clients write, or another check opens sessions, the counts need many samples. */
 const maxCountAttempts = 20;
 
 /** `first`: what the members have just reported. `withoutDigests`: members with `digest.enabled=false`. */
@@ -133,35 +135,103 @@ function digestFindings(
   );
 }
 
-/** `srvr` reads the zxid and the count one after the other. So they count only if two samples are equal. */
-async function compareCounts(
+/** `srvr` reads the zxid and the count one after the other. So they count at once only if two samples are equal. */
+export async function compareCounts(
   { askSrvr, hasConfigNode }: DataPorts,
   serving: readonly ServiceObservation[],
+  maxAttempts: number = maxCountAttempts,
 ): Promise<Comparison> {
-  const sample = (): Promise<readonly ServiceObservation[]> =>
-    Promise.all(
+  const rounds: (readonly ServiceObservation[])[] = [];
+  const sample = async (): Promise<readonly ServiceObservation[]> => {
+    const round = await Promise.all(
       serving.map(async (server) => {
         const { zxid = null, nodeCount = null } = (await askSrvr(server.address)) ?? {};
         return { ...server, zxid, nodeCount };
       }),
     );
+    rounds.push(round);
+    return round;
+  };
+  let leftovers: readonly Address[] | undefined;
+  let moving: MovingCounts = { isDecided: false, findings: [] };
   let before = await sample();
-  for (let attempt = 0; attempt < maxCountAttempts; attempt += 1) {
+  for (let attempt = 0; attempt < maxAttempts && !moving.isDecided; attempt += 1) {
     const [earlier, now] = [before, await sample()];
     const isStill = now.every(
       ({ zxid, nodeCount = null }, index) =>
         nodeCount !== null && nodeCount === earlier[index]?.nodeCount && zxid === earlier[0]?.zxid,
     );
-    if (isStill) {
-      const counted = countFindings(now).length === 0 ? now : await withoutLeftovers(now, hasConfigNode);
-      return { dataCompared: 'node-counts', findings: countFindings(counted) };
+    const judge = (): MovingCounts =>
+      isStill
+        ? { isDecided: true, findings: countFindings(without(leftovers, now)) }
+        : movingCounts(rounds.map((round) => without(leftovers, round)));
+    // Each judgement goes through all samples.
+    if (isStill || attempt < maxCountAttempts || attempt % 10 === 9) moving = judge();
+    if (moving.findings.length > 0 && leftovers === undefined) {
+      leftovers = await withLeftovers(serving, hasConfigNode);
+      moving = judge();
     }
     before = now;
+    // An answer that does not come takes seconds.
+    if (rounds.filter((round) => silentIn(round).length > 0).length > maxCountAttempts) break;
   }
-  const seen =
-    'no digests could be compared, and the members were never at the same transaction for a count of their nodes';
-  const remedy = 'repeat the command while clients write less';
-  return { dataCompared: 'nothing', findings: [unchecked('data-differ', null, seen, remedy)] };
+  if (moving.isDecided) return { dataCompared: 'node-counts', findings: moving.findings };
+  const silent = silentIn(before);
+  const [cause, remedy] =
+    silent.length > 0
+      ? [`${formatList(silent)} did not answer \`srvr\` with a count of nodes`, 'repeat the command']
+      : [
+          'the members were too seldom at the same transaction for a count of their nodes',
+          'repeat the command while clients write less',
+        ];
+  const seen = `no digests could be compared, and ${cause}`;
+  return {
+    dataCompared: 'nothing',
+    findings: [...moving.findings, unchecked('data-differ', null, seen, remedy)],
+  };
+}
+
+function silentIn(round: readonly ServiceObservation[]): readonly Address[] {
+  return round.flatMap(({ address, nodeCount }) => (nodeCount === null ? [address] : []));
+}
+
+/** `isDecided`: each two members are known to be equal, or to differ. */
+interface MovingCounts {
+  readonly isDecided: boolean;
+  readonly findings: readonly MemberFinding[];
+}
+
+/** `rounds`: the answers of all members, each time in the same order. */
+function movingCounts(rounds: readonly (readonly ServiceObservation[])[]): MovingCounts {
+  const members = (rounds[0] ?? []).map((server, index) => ({
+    server,
+    samples: rounds.flatMap((round): readonly CountSample[] => {
+      const { zxid = null, nodeCount = null } = round[index] ?? {};
+      return zxid === null || nodeCount === null ? [] : [{ zxid: BigInt(zxid), nodeCount }];
+    }),
+  }));
+  const judged = members.map((own) => {
+    const others = members
+      .filter((other) => other !== own && lacksConfigNode(other.server) === lacksConfigNode(own.server))
+      .map((other) => ({ other, relation: relateCounts(own.samples, other.samples) }));
+    const differing = others.flatMap(({ other, relation }) => (relation === 'differ' ? [other] : []));
+    const isDecided = own.samples.length > 0 && others.every(({ relation }) => relation !== 'unknown');
+    return { own, differing, isDecided, isOutvoted: 2 * differing.length > others.length };
+  });
+  const outvoted = judged.flatMap(({ own, isOutvoted }) => (isOutvoted ? [own] : []));
+  const words = ({ samples }: (typeof members)[number]): string =>
+    `${samples.at(-1)?.nodeCount} nodes at zxid ${zxidText(samples.at(-1)?.zxid ?? 0n)}`;
+  return {
+    isDecided: judged.every(({ isDecided }) => isDecided),
+    findings: judged
+      .filter(({ isOutvoted, differing }) => isOutvoted || differing.some((one) => !outvoted.includes(one)))
+      .map(({ own, differing }) =>
+        dataDiffer(
+          own.server.address,
+          `its number of nodes stays different while clients write. It has ${words(own)}, but ${formatList(differing.map((other) => `${other.server.address} has ${words(other)}`))}`,
+        ),
+      ),
+  };
 }
 
 /** From 3.5, each tree also has /zookeeper/config. */
@@ -170,16 +240,26 @@ function lacksConfigNode({ version }: ServiceObservation): boolean {
 }
 
 /** A server that has gone back from 3.5 to 3.4 can keep /zookeeper/config from its snapshot. That is no node of a client. */
-function withoutLeftovers(
+async function withLeftovers(
   servers: readonly ServiceObservation[],
   hasConfigNode: DataPorts['hasConfigNode'],
-): Promise<readonly ServiceObservation[]> {
-  return Promise.all(
+): Promise<readonly Address[]> {
+  const found = await Promise.all(
     servers.map(async (server) =>
-      lacksConfigNode(server) && (await hasConfigNode(server.address))
-        ? { ...server, nodeCount: (server.nodeCount ?? 0) - 1 }
-        : server,
+      lacksConfigNode(server) && (await hasConfigNode(server.address)) ? [server.address] : [],
     ),
+  );
+  return found.flat();
+}
+
+function without(
+  leftovers: readonly Address[] | undefined,
+  servers: readonly ServiceObservation[],
+): readonly ServiceObservation[] {
+  return servers.map((server) =>
+    leftovers?.includes(server.address) && server.nodeCount != null
+      ? { ...server, nodeCount: server.nodeCount - 1 }
+      : server,
   );
 }
 

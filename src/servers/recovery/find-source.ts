@@ -9,6 +9,7 @@ import { recoverySourceWords, transactionWords } from '../../planner/recovery/re
 import type { BackupManifest } from '../archive/manifest.js';
 import { broughtDisk } from '../brought/brought-disk.js';
 import { strayRemedy } from '../disk/disk-content.js';
+import { checkBrought } from './brought-source.js';
 import { type FoundSource, type SourceCandidate, findMoment } from './find-moment.js';
 import type { AnsweringHost } from './host-state.js';
 import { whyUnloadable } from './later-version.js';
@@ -43,10 +44,11 @@ export async function findSource(
   const candidates = await findCandidates(hosts, search);
   if ('kind' in candidates) return candidates;
   const { before } = search.request.source;
-  const found =
+  const read =
     before === undefined
       ? latestData(search, candidates)
       : await findMoment(hosts, search, candidates, before);
+  const found = read.kind === 'found' ? await checkBrought(hosts, search, read) : read;
   if (found.kind !== 'found') return found;
   const { source } = found;
   if (source.integrity?.kind === 'damaged' && !search.request.overrides.includes('--allow-damaged-source'))
@@ -95,7 +97,10 @@ function damagedSource(
     source.kind === 'best-disk' ? `no disk is intact. The best is ${words}, but` : `${words} is not intact:`;
   const accept = {
     command: recoverCommandLine({ ...request, overrides: [...request.overrides, '--allow-damaged-source'] }),
-    purpose: `keep the data up to ${transactionWords(source.last)}, and give up all later transactions${damage.newest === null ? '' : `, up to ${damage.newest}`}`,
+    purpose:
+      damage.kind === 'unproved' && damage.newest === null && content.laterStrays.length === 0
+        ? `keep the data up to ${transactionWords(source.last)}, although writes can be missing`
+        : `keep the data up to ${transactionWords(source.last)}, and give up all later transactions${damage.newest === null ? '' : `, up to ${damage.newest}`}`,
   };
   const isOwnDisk = source.kind === 'best-disk' || source.kind === 'disk';
   const backups = backupOptions(search, source.kind === 'backup' ? source.run : undefined);

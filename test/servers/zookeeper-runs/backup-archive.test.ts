@@ -131,10 +131,11 @@ test('a pipe, Ctrl-C, damaged followers, a new member, and a lost quorum', async
   interrupted.child.kill('SIGINT');
   expect([(await interrupted.end).status, readdirSync(lab.folder)]).toEqual([4, []]);
 
-  for (const member of [first, second])
-    await shell(
+  const damageLog = (member: string) =>
+    shell(
       `printf rubbish | dd of=${quote(lab.dataOf(member))}/version-2/log.100000001 bs=1 seek=3000 conv=notrunc`,
     );
+  for (const member of [first, second]) await damageLog(member);
   const ofLeader = await lab.backUp();
   expect(ofLeader.saved.member).toBe(leader);
   expect(ofLeader.said).toContain(`No backup from ${second}: its files are not intact`);
@@ -142,6 +143,9 @@ test('a pipe, Ctrl-C, damaged followers, a new member, and a lost quorum', async
   await lab.emptyDisks(first);
   await lab.start(first);
   expect(readdirSync(join(lab.dataOf(first), 'version-2')).join()).not.toContain('log.');
+  // The leader has the longer history.
+  expect((await lab.backUp()).saved.member).toBe(leader);
+  await damageLog(leader);
   const ofNewMember = await lab.backUp();
   expect(ofNewMember.saved).toMatchObject({ member: first, last: { foundIn: 'log' } });
 
@@ -167,7 +171,9 @@ test('with local sessions, a leader that is cut off gives no backup', async () =
     appendFileSync(viewOf(lab.lab.cluster, member).configurationPath, `\n${settings.join('\n')}\n`);
   await lab.emptyDisks(...three);
   await lab.start(...three);
-  expect((await lab.backUp()).saved.files[0]?.path).toMatch(/snapshot.*\.gz$/);
+  expect((await lab.backUp()).saved.files.find(({ path }) => path.includes('snapshot'))?.path).toMatch(
+    /\.gz$/,
+  );
 
   const leader = await lab.leaderOf(three);
   const followers = three.filter((member) => member !== leader);

@@ -8,18 +8,24 @@ const string = (text: string): Buffer => Buffer.concat([int(Buffer.byteLength(te
 
 export const secretValue = 'a secret value';
 
-/** `what`: `open`, `create PATH`, `ephemeral PATH`, `set PATH`, `acl PATH` or `delete PATH`. By default, a zxid is also the time in seconds. */
+/** `what`: `open`, `close`, `create PATH`, `ephemeral PATH`, `set PATH`, `acl PATH` or `delete PATH`. By default, a zxid is also the time in seconds. */
 export function change(id: number, what: string, session = 1, at = id * 1000): Buffer {
   const [kind = '', path = ''] = what.split(' ');
   const body = {
     open: [int(-10), int(0)],
     create: [int(1), string(path), string(secretValue), int(0), Buffer.alloc(1), int(1)],
+    close: [int(-11)],
     ephemeral: [int(1), string(path), string(secretValue), int(0), Buffer.of(1), int(1)],
     delete: [int(2), string(path)],
     set: [int(5), string(path), string(secretValue), int(1)],
     acl: [int(7), string(path), int(0), int(1)],
   }[kind];
   return recordOf(Buffer.concat([long(session), int(0), long(id), long(at), ...(body ?? [])]));
+}
+
+/** The same record as a leader logs it from 3.6. */
+export function withDigest(record: Buffer, digest: number): Buffer {
+  return recordOf(Buffer.concat([record.subarray(12, -1), int(2), long(digest)]));
 }
 
 /** `end`: the zxid that a snapshot records from 3.6. */

@@ -111,14 +111,19 @@ export function logWithRecords(contents: readonly Buffer[]): Buffer {
 /** Only a file that is no log has more runs than this. They are then not listed, and count as damage. */
 const maxRuns = 10_000;
 
-/** `start`: the place of the first chunk in the log. It can be within a record. */
-export async function scanLog(chunks: AsyncIterable<Buffer>, start = 0): Promise<LogScan> {
+/** `start`: the place of the first chunk in the log. It can be within a record. `visit` gets the content of each valid one. */
+export async function scanLog(
+  chunks: AsyncIterable<Buffer>,
+  start = 0,
+  visit?: (content: Buffer) => void,
+): Promise<LogScan> {
   const window = new ByteWindow(chunks, start);
   const hasWholeHeader = start === 0 && (await window.hold(logHeader.length));
   const hasHeader = hasWholeHeader && logHeader.compare(window.bytes, 0, 4, 0, 4) === 0;
   if (hasWholeHeader) await window.skip(logHeader.length);
   const runs: RecordRun[] = [];
   const end = await forEachRecord(window, (content, from) => {
+    visit?.(content);
     const last = markIn(content);
     const about = { last, to: from + content.length + recordFrameBytes, digestAfter: digestIn(content) };
     const run = runs.at(-1);
