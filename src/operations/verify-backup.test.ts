@@ -62,6 +62,9 @@ test('an emptied tree is intact, with a warning that leads back', async () => {
     verdict: 'whole',
     znodes: 3,
     fall: { from: 203, to: 3, before: '0xca' },
-    warnings: [expect.stringMatching(/succession recover --from-folder '.*' --before 0xca --dry-run$/)],
+    wayBack: expect.stringMatching(
+      /succession recover --from-folder '.*' --before 0xca --dry-run$/,
+    ) as string,
+    warnings: { length: 1 },
   });
 });

@@ -10,7 +10,7 @@ import { type DiskContent, partBytes } from '../servers/disk/disk-content.js';
 import { countingOpen, readDisk, readingProgress, unknownBecause } from '../servers/disk/read-disk.js';
 import { compareSnapshotDigest, withSnapshotDigest } from '../servers/disk/snapshot-digest.js';
 import { readTree } from '../servers/tree/read-tree.js';
-import { fallWarning, uncountedWarning } from './backup/backup-warnings.js';
+import { fallWarning, uncountedWarning, wayBackFrom } from './backup/backup-warnings.js';
 import { type OperationContext, lineSchema, commonFields, operate } from './operate.js';
 import type { Operator } from './operator.js';
 import { type Failed, refuseIfAborted, badInput, notAsExpected } from './problem.js';
@@ -92,7 +92,7 @@ async function znodeFacts(
   content: DiskContent,
   path: string | null,
   say: OperationContext['say'],
-): Promise<Pick<BackupVerification, 'znodes' | 'fall' | 'warnings'>> {
+): Promise<Pick<BackupVerification, 'znodes' | 'fall' | 'wayBack' | 'warnings'>> {
   const onBytes = readingProgress(`${files.name}: counted the znodes in`, partBytes(content.needed), say);
   const tree = await readTree(countingOpen(files, onBytes), content.needed);
   if (tree.kind === 'unknown') return { warnings: [uncountedWarning(tree.reason)] };
@@ -104,6 +104,7 @@ async function znodeFacts(
       warnings: [`Its logs were not searched for a fall of the number of znodes: ${history.reason}.`],
     };
   const fall = history.fallTo(znodes);
+  if (fall === null) return { znodes, fall, warnings: [] };
   const source = `--from-${files.form} ${path === null ? 'FILE' : shellWord(path)}`;
-  return { znodes, fall, warnings: fall === null ? [] : [fallWarning(fall, source)] };
+  return { znodes, fall, wayBack: wayBackFrom(fall, source), warnings: [fallWarning(fall)] };
 }

@@ -35,7 +35,9 @@ export function backupWarnings(
           `${address} has counted wrong digests, and the digests of all members could not be compared. The archive is from ${member}. To compare the members: ${status}`,
       ),
     count.kind === 'unknown' && uncountedWarning(count.reason),
-    count.kind === 'counted' && count.fall !== null && fallWarning(count.fall, source),
+    count.kind === 'counted' &&
+      count.fall !== null &&
+      `${fallWarning(count.fall)} To see the way back: ${wayBackFrom(count.fall, source)}`,
   ]);
 }
 
@@ -43,7 +45,11 @@ export function uncountedWarning(reason: string): string {
   return `The znodes of the archive were not counted, so a fall of their number would not be seen: ${reason}.`;
 }
 
+export function fallWarning(fall: ZnodeFall): string {
+  return `In this archive, ${fallWords(fall)}. If that was a mistake, keep your older archives.`;
+}
+
 /** `source`: the options with which `recover` reads the archive. */
-export function fallWarning(fall: ZnodeFall, source: string): string {
-  return `In this archive, ${fallWords(fall)}. If that was a mistake, keep your older archives. To see the way back: succession recover ${source} --before ${fall.before} --dry-run`;
+export function wayBackFrom({ before }: ZnodeFall, source: string): string {
+  return `succession recover ${source} --before ${before} --dry-run`;
 }

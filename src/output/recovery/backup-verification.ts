@@ -7,7 +7,7 @@ import { transactionWords, timeWords } from '../../planner/recovery/recovery-wor
 import { lastTransactionSchema } from '../../planner/recovery/recovery.js';
 import { manifestSchema } from '../../servers/archive/manifest.js';
 import { znodeFallSchema } from '../../servers/archive/znode-fall.js';
-import { span, paragraph, type Document } from '../text/document.js';
+import { span, paragraph, verbatim, type Document } from '../text/document.js';
 
 export const backupVerificationSchema = z.object({
   schema: z.literal('succession.backup-verification/1'),
@@ -26,6 +26,8 @@ export const backupVerificationSchema = z.object({
   znodes: z.int().min(0).optional(),
   /** A large fall of that number within the archive's history. Null: there is none. Absent: that is not known. */
   fall: znodeFallSchema.nullable().optional(),
+  /** The command that shows a recovery to before that fall. */
+  wayBack: z.string().optional(),
   /** What needs the operator's attention although it is no damage, for people. */
   warnings: z.array(z.string()).readonly().optional(),
 });
@@ -45,6 +47,7 @@ export function backupVerificationDocument({
   manifest,
   digests,
   znodes,
+  wayBack,
   warnings = [],
 }: BackupVerification): Document {
   const ofManifest =
@@ -61,6 +64,7 @@ export function backupVerificationDocument({
         ),
       digests !== undefined && digests !== 'differ' && paragraph(digestWords[digests]),
       ...warnings.map((warning) => paragraph([span('warn', 'Warning'), `: ${warning}`])),
+      ...(wayBack === undefined ? [] : [paragraph('To see the way back:'), verbatim([`  ${wayBack}`])]),
       fault !== null && paragraph([span('strong', 'Next'), `: ${fault.remedy}.`]),
     ]),
     sections: [],

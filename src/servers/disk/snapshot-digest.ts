@@ -6,7 +6,7 @@
 
 import { isUsable } from '../../planner/recovery/choose-disk.js';
 import type { DiskContent } from './disk-content.js';
-import { type DiskFiles, zxidText } from './disk-files.js';
+import { type DiskFiles, UnreadableFileError, zxidText } from './disk-files.js';
 import { digestIn } from './formats/log-format.js';
 import { operationsIn } from './formats/transaction-format.js';
 import { firstLogged } from './log-records.js';
@@ -18,11 +18,15 @@ export type SnapshotDigest =
 /** Judges the snapshot from which a server would start. Throws as `open` does. */
 export async function compareSnapshotDigest(
   disk: DiskFiles,
-  { needed, snapshotReach: zxid, snapshotDigest }: DiskContent,
+  { needed, snapshotReach: zxid, snapshotDigest, damage }: DiskContent,
 ): Promise<SnapshotDigest> {
   const snapshot = needed.find(({ file }) => file.kind === 'snapshot');
   if (snapshot === undefined || snapshotDigest === null) return { kind: 'not-compared' };
-  const record = await firstLogged(disk, zxid);
+  const record = await firstLogged(disk, zxid).catch((error: unknown) => {
+    // The files count as damaged already, and a recovery can still take their readable part.
+    if (error instanceof UnreadableFileError && damage !== null) return undefined;
+    throw error;
+  });
   const logged = record?.zxid === zxid ? certainDigestIn(record.content) : null;
   if (logged === null) return { kind: 'not-compared' };
   if (logged === snapshotDigest) return { kind: 'equal' };

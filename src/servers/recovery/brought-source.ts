@@ -8,7 +8,6 @@ import { compareSnapshotDigest, withSnapshotDigest } from '../disk/snapshot-dige
 import { readTree } from '../tree/read-tree.js';
 import type { FoundSource } from './find-moment.js';
 import { type ReadingHosts, sourceFacts } from './read-sources.js';
-import { recoverCommandLine } from './recovery-request.js';
 import { sourceRefusal, type SourceRefused, type SourceSearch } from './source-choices.js';
 
 /** The source as damaged if its digests differ, and with a note if its znodes have fallen. Any other source stays as it is. */
@@ -26,15 +25,11 @@ export async function checkBrought(
   const content = { ...withSnapshotDigest(found.content, digests), at: files };
   const facts = sourceFacts(content);
   invariant(facts !== null, 'a source that was found has data');
-  const notes = source.before === undefined ? await fallNotes(search, found, say) : [];
+  const notes = source.before === undefined ? await fallNotes(found, say) : [];
   return { ...found, source: { ...source, ...facts }, content, notes: [...found.notes, ...notes] };
 }
 
-async function fallNotes(
-  { request }: SourceSearch,
-  { content }: FoundSource,
-  say: ReadingHosts['say'],
-): Promise<readonly string[]> {
+async function fallNotes({ content }: FoundSource, say: ReadingHosts['say']): Promise<readonly string[]> {
   const history = await readZnodeHistory(content.at, content, say);
   if ('reason' in history) return unsearched(history.reason);
   // What is no large fall to an empty tree is none to any tree. That saves the count.
@@ -43,10 +38,8 @@ async function fallNotes(
   if (tree.kind === 'unknown') return unsearched(tree.reason);
   const fall = history.fallTo(tree.znodes);
   if (fall === null) return [];
-  const before = { kind: 'zxid', zxid: fall.before } as const;
-  const back = recoverCommandLine({ ...request, source: { ...request.source, before } });
   return [
-    `In the source, ${fallWords(fall)}. This recovery keeps those deletions. To go back to before them: ${back}`,
+    `In the source, ${fallWords(fall)}. This recovery keeps those deletions. To go back to before them, add --before ${fall.before}.`,
   ];
 }
 

@@ -66,6 +66,7 @@ function onLab(version: string, profile: 'coreos' | 'centos7'): void {
     const end = await lab.cli('backup', file, '--cluster', lab.clusterFile);
     expect(end.status, end.err).toBe(0);
     expect(end.out).toContain("only ZooKeeper's data");
+    expect(end.out.replaceAll(/\s+/g, ' ')).toMatch(/\d+ znodes.*The members were compared/);
     expect(checkedManifest(readFileSync(file)).platform).toBe('dcos');
   });
 }

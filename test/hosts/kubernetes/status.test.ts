@@ -141,6 +141,7 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     );
 
     await expect.poll(zk.findings, soon).toContainEqual(finding({ code: 'data-differ', host: pod }));
+    expect(expectStatus(await zk.run('backup', `${zk.home}.tar.gz`), 0)).toContain(`${pod} has other data`);
     expectStatus(await zk.run('apply', '--rebuild', pod, '--yes'), 0);
     expectStatus(await zk.run('status'), 0);
   });
