@@ -83,7 +83,12 @@ describe.skipIf(whyNoHosts() !== null)('recover on DC/OS', () => {
     const saved = await lab.cli('backup', archive, '--cluster', lab.clusterFile);
     expect(saved.status, saved.err).toBe(0);
     await Promise.all(three.map((master) => freshHost(lab, master)));
-    const { recovery } = finishedReport(await lab.cli('recover', '--from-file', archive, ...confirmed));
+    const { recovery, tasks } = finishedReport(
+      await lab.cli('recover', '--from-file', archive, ...confirmed),
+    );
+    // Each Mesos master had one, to contend for the lead.
+    const ended = tasks.find(({ kind }) => kind === 'copy-data')?.outputs.endedSessions;
+    expect(ended?.ephemerals).toBeGreaterThanOrEqual(three.length);
     expect(recovery?.mesosLogs).toMatchObject([{ kind: 'begins-empty' }, { kind: 'begins-empty' }]);
     expect(await zkCli(lab, b, 'ls /')).toContain('first');
     expect(await weightedRoles(lab, b)).toEqual([]);

@@ -9,7 +9,8 @@ import { cases, sweep } from '../../support/all-cases.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 import { runKilled } from '../../support/commands/run-killed.js';
 import { runTar } from '../../support/zookeeper/archives.js';
-import { losingLab } from '../../support/zookeeper/lost-quorum.js';
+import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
+import { mixedTreeFolder } from '../../support/zookeeper/mixed-tree.js';
 
 const lacking = whyNoKubernetes();
 const all = ['zk-0', 'zk-1', 'zk-2'];
@@ -209,14 +210,23 @@ describe.skipIf(lacking !== null)(
       await zk.expectAsInstalled();
     });
 
-    test('pods go back to a time', sweep, async () => {
+    test('pods refuse znodes with a time to live, and go back to a time without its sessions', async () => {
       const zk = await install('moment');
       await zk.write('/before', 100);
+      const refused = await zk.run('recover', '--from-folder', mixedTreeFolder, ...zk.confirm);
+      expectStatus(refused, 5);
+      expect(refused.err).toContain('-Dzookeeper.extendedTypesEnabled=true');
       const time = new Date().toISOString();
       await zk.write('/later', 10);
 
-      expectStatus(await zk.run('recover', '--before', time, ...zk.confirm), 0);
+      const { tasks } = finishedReport(
+        await zk.run('recover', '--before', time, ...zk.confirm, '-o', 'json'),
+      );
 
+      expect(Object.assign({}, ...tasks.map(({ outputs }) => outputs))).toMatchObject({
+        endedSessions: { ephemerals: 0 },
+        dataComparison: { withSource: { kind: 'equal', by: 'first-transaction' } },
+      });
       expect(await zk.count('/before')).toEqual([100, 100, 100]);
       expect(await zk.count('/later')).toEqual([0, 0, 0]);
       await zk.expectAsInstalled();
