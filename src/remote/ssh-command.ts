@@ -8,6 +8,7 @@ import type { CommandOptions } from './transport.js';
 
 const receiveCommand = shellFile(new URL('./shell/receive-command.sh', import.meta.url), ['succession_mark']);
 const receiveStream = shellFile(new URL('./shell/receive-stream.sh', import.meta.url), ['succession_mark']);
+const receiveCounted = shellFile(new URL('./shell/receive-counted.sh', import.meta.url), ['succession_mark']);
 const receiveReads = shellFile(new URL('./shell/receive-reads.sh', import.meta.url), ['succession_mark']);
 
 /** `command`: the text for the login shell. It holds no secret, and its length does not depend on the command. */
@@ -43,6 +44,22 @@ function wrapStreamCommand(sudo: SshSettings['sudo'], mark: string, command: str
     command: loginCommand(sudo, receiveStream({ succession_mark: mark })),
     payload: `${mark} ${encoded.length}\n${encoded}\n`,
     mark,
+  };
+}
+
+/** Like {@link wrapStreamCommand}, for shell/receive-counted.sh. `last`: the line with which its standard output ends. */
+export function wrapCountedCommand(
+  mark: string,
+  command: string,
+  { stdin = '', inputBytes = 0 }: Pick<CommandOptions, 'stdin' | 'inputBytes'>,
+): WrappedCommand & { readonly until: string; readonly last: string } {
+  const encoded = base64(command);
+  return {
+    command: loginCommand('none', receiveCounted({ succession_mark: mark })),
+    payload: `${mark} ${encoded.length} ${Buffer.byteLength(stdin) + inputBytes}\n${encoded}\n${stdin}`,
+    mark,
+    until: `${mark}\n`,
+    last: `${mark} end\n`,
   };
 }
 

@@ -21,6 +21,8 @@ export interface CommandOptions {
   readonly stdin?: string;
   /** The standard input instead of `stdin`, for data of any size. It is read only once the command has started. */
   readonly input?: Readable;
+  /** The size of `input`, if it is known. A transport that can lose the end of a stream then does not depend on that end. */
+  readonly inputBytes?: number;
   /** Gets the standard output instead of the result, for data of any size. The caller ends this stream. */
   readonly output?: Writable;
   /** ms after which the outcome is `unknown`, on a quick host. The transport raises it: see src/time/pace.ts. */
