@@ -62,13 +62,17 @@ describe.skipIf(lacking !== null)(`a deleted claim${lacking === null ? '' : ` ($
     const zk = await install('copy');
     await zk.kubectl('delete', 'pvc', 'data-zk-0', '--wait=false');
     const page = readFileSync(new URL('../../../docs/how-to/kubernetes.md', import.meta.url), 'utf8');
-    const [copy = 'false'] = /mkdir saved[^`]*/.exec(page) ?? [];
-    await lab().admin(['sh', '-ec', copy.replace('kubectl', 'kubectl -n copy')]);
+    const [copy = 'false'] = /kubectl exec .* >saved.tar.gz[^`]*/.exec(page) ?? [];
+    const bin = join(import.meta.dirname, '../../../bin');
+    await lab().admin(['sh', '-ec', `PATH=$0:$PATH; ${copy.replace('kubectl', 'kubectl -n copy')}`, bin]);
     await zk.kubectl('delete', 'pod', 'zk-0');
     await zk.whenWhole(['zk-0']);
     expect(await zk.count('/kept', ['zk-0'])).toEqual([0]);
 
-    expectStatus(await zk.run('recover', '--from-folder', join(lab().folder, 'saved'), ...zk.confirm), 0);
+    expectStatus(
+      await zk.run('recover', '--from-file', join(lab().folder, 'saved.tar.gz'), ...zk.confirm),
+      0,
+    );
 
     expect(await zk.count('/kept', ['zk-0'])).toEqual([50]);
   });
