@@ -1,39 +1,32 @@
 // The snapshots and logs on the host of a server. The host's Java scans them, and a shell sends their bytes.
 
-import { PassThrough } from 'node:stream';
 import * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
-import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
-import { withLimit } from '../../time/limit.js';
+import { shellFile, type ShellPart } from '../../remote/shell-file.js';
 import { type HostReach, printed, readHost } from '../host/run-script.js';
-import { hostLines } from '../host/shell-report.js';
 import { scanWithJava } from '../java/scan-data.js';
 import {
-  type ByteRange,
   type DiskFile,
   type DiskFiles,
-  DiskUnknownError,
   epochIn,
   listedLogStarts,
   logStartBytes,
   logStartIn,
   parseFileName,
   sizeOf,
-  UnreadableFileError,
   strayFileAt,
 } from './disk-files.js';
+import { bytesFromHost } from './host-bytes.js';
 import type { DiskUnknown } from './read-disk.js';
 import { backupsLibrary } from './backups.js';
 import { runNameSchema } from '../../planner/recovery/recovery.js';
 import { givingWay } from '../host/give-way.js';
 
-const usedBytesFile = shellFile(new URL('./shell/used-bytes.sh', import.meta.url));
 const listDiskFile = shellFile(new URL('./shell/list-disk.sh', import.meta.url), [
   'subfolder',
   'newest_logs',
   'start_bytes',
 ]);
-const sendBytesFile = shellFile(new URL('./shell/send-bytes.sh', import.meta.url), ['file', 'from', 'to']);
 
 /** `SIZE BLOCKS BLOCK_SIZE MTIME DEVICE:INODE NAME`. The zeros at the end of a log usually take no blocks. */
 const fileSchema = z
@@ -100,8 +93,8 @@ export interface HostDisk extends DiskFiles {
   readonly pathOf: (file: DiskFile) => string;
 }
 
-/** Two minutes, and 1 MB/s for a slow line or a failing disk. */
-function readingLimitMs(bytes: number): number {
+/** Two minutes, and 1 MB/s for a failing disk. After that, the files are read here, without a limit on the duration. */
+function scanLimitMs(bytes: number): number {
   return 120_000 + bytes / 1000;
 }
 
@@ -162,13 +155,13 @@ export async function hostDisk(
       acceptedEpoch: epochIn(answer.acceptedEpoch),
       listedAt: answer.now * 1000,
     },
-    open: (file, range) => bytesFrom(hosts, shellFor([file]), pathOf(file), range, readingLimitMs(file.size)),
+    open: (file, range) => bytesFromHost(hosts, shellFor([file]), pathOf(file), range),
     scanInPlace: (files, onBytes) =>
       scanWithJava(
         hosts,
         shellFor(files),
         files.map((file) => ({ kind: file.kind, path: pathForJava(file) })),
-        { onBytes, timeoutMs: readingLimitMs(sizeOf(files)) },
+        { onBytes, timeoutMs: scanLimitMs(sizeOf(files)) },
       ),
   };
 }
@@ -182,34 +175,4 @@ function backupIn(line: string): HostDisk['backups'] {
   const [kind, name = '', givenUp] = line.split('/');
   const isBackup = runNameSchema.safeParse(name).success && !name.endsWith('.partial');
   return isBackup ? [{ name, isKept: kind === 'kept', givenUp: givenUp || null }] : [];
-}
-
-async function* bytesFrom(
-  { transport, signal: stop }: HostReach,
-  { dial, script }: DiskOwner,
-  file: string,
-  range: ByteRange,
-  timeoutMs: number,
-): AsyncGenerator<Buffer> {
-  const { from, to = '' } =
-    range === 'all' ? { from: 0, to: '' } : 'last' in range ? { from: -range.last, to: '' } : range;
-  const command = shellScript('exec 3>&1 1>&2', script(usedBytesFile({}), sendBytesFile({ file, from, to })));
-  const output = new PassThrough({ highWaterMark: 1024 ** 2 });
-  const running = withLimit({ stop }, ({ signal, abort }) => {
-    // The loop below closes the stream if its caller needs no more bytes.
-    output.once('close', () => output.readableEnded || abort());
-    return transport.run(dial, command, { output, timeoutMs, signal });
-  }).finally(() => output.end());
-  let received = 0;
-  const chunks: AsyncIterable<Buffer> = output;
-  for await (const chunk of chunks) {
-    received += chunk.length;
-    yield chunk;
-  }
-  const result = await running;
-  if (result.kind === 'unknown') throw new DiskUnknownError(result.reason);
-  const { bytes, failed, detail = '' } = Object.fromEntries(hostLines(result.stderr));
-  if (bytes === undefined) throw new DiskUnknownError(failed ?? `status ${result.status}`);
-  if (failed !== undefined || Number(bytes) !== received)
-    throw new UnreadableFileError(detail || `only ${received} of ${bytes} bytes can be read`);
 }

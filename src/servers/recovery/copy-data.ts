@@ -1,7 +1,7 @@
 // Copies the snapshots and logs of the source to a folder beside the data of each server. No host needs SSH to
 // another one: the files pass through this machine. No server sees them before replace-data.sh moves them.
 
-import { Readable, type Writable } from 'node:stream';
+import type { Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Outcome } from '../../engine/contract/platform.js';
 import type { TaskContext } from '../../engine/contract/task.js';
@@ -9,6 +9,7 @@ import type { Address } from '../../model/ensemble.js';
 import { countWords } from '../../model/wording.js';
 import type { RecoverySource } from '../../planner/recovery/recovery.js';
 import { dataSizeWords, recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
+import { isRefusal } from '../../remote/copy-attempts.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
 import type { CommandResult } from '../../remote/transport.js';
 import { broughtDisk } from '../brought/brought-disk.js';
@@ -20,33 +21,44 @@ import { hostLines } from '../host/shell-report.js';
 import { failed } from '../../engine/contract/outcome.js';
 import { hostScript } from '../read/host-script.js';
 import { knownServer } from '../site.js';
-import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
+import { onEachHost, type RecoveryHosts, recoveryScript, runOn } from './host-work.js';
 import { PosixChecksum } from './posix-checksum.js';
 import { readOnHost, type ReadSource, sourceFacts, readPart } from './read-sources.js';
-import { type Sent, streamFile } from './stream-file.js';
+import {
+  bufferSource,
+  despiteBreaks,
+  type FileSource,
+  storeFile,
+  storeOnHost,
+  type StoringHost,
+} from './store-file.js';
+import type { Sent } from './stream-file.js';
 
 const beginCopyFile = shellFile(new URL('./shell/begin-copy.sh', import.meta.url));
 const sendFile = shellFile(new URL('./shell/send-file.sh', import.meta.url));
-const filePartFile = shellFile(new URL('./shell/file-part.sh', import.meta.url), ['file', 'from', 'to']);
+const filePartFile = shellFile(new URL('./shell/file-part.sh', import.meta.url), [
+  'file',
+  'from',
+  'to',
+  'arrived',
+]);
 const receiveFile = shellFile(new URL('./shell/receive-file.sh', import.meta.url), ['new_name', 'source']);
 const endCopyFile = shellFile(new URL('./shell/end-copy.sh', import.meta.url), ['checksums']);
-
-/** Longer than a script waits for an earlier one on its host (lock.sh). */
-const silenceMs = 120_000;
-/** A transfer that moves can take as long as it needs. */
-const transferLimitMs = 24 * 3_600_000;
 
 /** For work on the disk of one host: two minutes, and 10 MB/s. */
 export function diskWorkLimitMs(bytes: number): number {
   return 120_000 + bytes / 10_000;
 }
 
-/** The source with its files. `backup` is null for a folder or an archive on this machine. Its `script` defines `file_part`. */
+/** The source with its files. `backup` is null for a folder or an archive on this machine. Its `script` defines `file_rest`. */
 export interface OpenSource {
   readonly kind: 'open';
   readonly content: ReadSource<DiskFiles>;
-  readonly backup: { readonly host: Address; readonly script: (part: FilePart) => ShellPart } | null;
-  readonly send: (part: FilePart, output: Writable, signal: AbortSignal) => Promise<Sent>;
+  readonly backup: {
+    readonly host: Address;
+    readonly script: (part: FilePart, offset: number) => ShellPart;
+  } | null;
+  readonly send: (part: FilePart, offset: number, output: Writable, signal: AbortSignal) => Promise<Sent>;
 }
 
 /** Makes one more log that all targets get beside the files of `source`. `bytes`: the whole file, with its header. */
@@ -101,30 +113,21 @@ export async function copyData(
   for (const part of needed) {
     if (pauseRequested())
       return { kind: 'unknown', reason: 'paused between two files', evidence: [], remedy: 'resume' };
-    const sent = await copyFile(hosts, opened, part, targets, onBytes);
+    const sent = await copyFile(hosts, opened, recoverySourceWords(source), part, targets, onBytes);
     if (sent.kind !== 'sent') return sent;
-    const { name, kind } = part.file;
-    // A read error within a pipe of the shell only shortens its output.
-    if (!sent.checksum.endsWith(` ${partBytes([part]) + (kind === 'log' ? logHeader.length : 0)}`))
-      return failed(`${name} of ${recoverySourceWords(source)} can't be read to its end`, 'check that disk');
-    checksums.push(`${name} ${sent.checksum}`);
+    checksums.push(`${part.file.name} ${sent.checksum}`);
   }
   if (further.kind === 'log') {
     const { name, bytes } = further;
-    const stored = await onEachHost(targets, (address) =>
-      runOn(hosts, address, receiveFile({ new_name: name, source: 'cat' }), {
-        input: Readable.from([bytes]),
-      }),
-    );
-    if (stored.kind !== 'done') return stored;
-    const checksum = new PosixChecksum();
-    checksum.add(bytes);
-    checksums.push(`${name} ${checksum.text()}`);
+    const storing = targets.map((address) => storingHost(hosts, address, name));
+    const sent = await storeFile(hosts, bufferSource(bytes), storing);
+    if (sent.kind !== 'sent') return sent;
+    checksums.push(`${name} ${sent.checksum}`);
   }
   progress({ kind: 'note', text: 'comparing the checksums, and waiting for the disks' });
   const limitMs = diskWorkLimitMs(copiedBytes);
   const ended = await onEachHost(targets, (address) =>
-    runOn(hosts, address, endCopyFile({ checksums }), { limitMs }),
+    despiteBreaks(hosts.signal, () => runOn(hosts, address, endCopyFile({ checksums }), { limitMs })),
   );
   if (ended.kind !== 'done') return ended;
   const copied = `${countWords(needed.length, 'file')} with ${dataSizeWords(copiedBytes)}`;
@@ -138,40 +141,48 @@ export async function copyData(
 async function copyFile(
   hosts: RecoveryHosts,
   { backup, send }: OpenSource,
+  sourceWords: string,
   part: FilePart,
   targets: readonly Address[],
   onBytes: (bytes: number) => void,
 ): Promise<Sent> {
-  const { name } = part.file;
+  const { name, kind } = part.file;
+  const bytes = partBytes([part]) + (kind === 'log' ? logHeader.length : 0);
   const own = targets.filter((address) => address === backup?.host);
+  const sendAll: FileSource['send'] = async (...sending) => {
+    const sent = await send(part, ...sending);
+    // A read error within a pipe of the shell only shortens its output.
+    return sent.kind === 'sent' && !sent.checksum.endsWith(` ${bytes}`)
+      ? failed(`${name} of ${sourceWords} can't be read to its end`, 'check that disk')
+      : sent;
+  };
   const [sent, copied] = await Promise.all([
-    streamFile(
-      {
-        from: backup?.host ?? 'this machine',
-        send: (output, signal) => send(part, output, signal),
-        to: targets.filter((address) => !own.includes(address)),
-        receive: (address, input, signal) =>
-          runOn({ ...hosts, signal }, address, receiveFile({ new_name: name, source: 'cat' }), {
-            input,
-            limitMs: transferLimitMs,
-          }),
-        onBytes,
-        silenceMs,
-      },
-      hosts.signal,
+    storeFile(
+      hosts,
+      { from: backup?.host ?? 'this machine', bytes, send: sendAll, onBytes },
+      targets.filter((address) => !own.includes(address)).map((address) => storingHost(hosts, address, name)),
     ),
-    onEachHost(own, (address) =>
-      runOn(
-        hosts,
-        address,
-        [backup?.script(part) ?? [], receiveFile({ new_name: name, source: 'file_part' })],
-        {
-          limitMs: diskWorkLimitMs(partBytes([part])),
-        },
-      ),
-    ),
+    onEachHost(own, (address) => {
+      const target = storingHost(hosts, address, name, (offset) => backup?.script(part, offset) ?? []);
+      return storeOnHost(hosts, target, diskWorkLimitMs(bytes));
+    }),
   ]);
   return sent.kind === 'sent' && copied.kind !== 'done' ? copied : sent;
+}
+
+/** `ownSource` defines `file_rest`. Without it, the host stores its standard input. */
+function storingHost(
+  hosts: RecoveryHosts,
+  address: Address,
+  name: string,
+  ownSource?: (offset: number) => ShellPart,
+): StoringHost {
+  const host = knownServer(hosts.cluster, address);
+  const receiving = receiveFile({ new_name: name, source: ownSource === undefined ? 'cat' : 'file_rest' });
+  return {
+    host,
+    script: (library, offset) => recoveryScript(hosts, host, [library, ownSource?.(offset) ?? [], receiving]),
+  };
 }
 
 /** `kept`: the backup that this run has made of each disk, and that outlasts its replacement. Null before the stop. */
@@ -197,33 +208,33 @@ export async function openSource(
   const { host } = source;
   const content = await readOnHost(hosts, host, source.kind === 'backup' ? source.run : kept, source);
   if (content.kind === 'unknown') return unreadable(content.reason);
-  const script = ({ file, from, to }: FilePart): ShellPart =>
-    filePartFile({ file: content.at.pathOf(file), from, to });
+  const script = ({ file, from, to }: FilePart, arrived: number): ShellPart =>
+    filePartFile({ file: content.at.pathOf(file), from, to, arrived });
   const view = knownServer(hosts.cluster, host);
-  const send: OpenSource['send'] = async (part, output, signal) => {
-    const command = shellScript('exec 3>&1 1>&2', hostScript(view, script(part), sendFile({})));
-    const result = await hosts.transport.run(view.dial, command, {
-      output,
-      timeoutMs: transferLimitMs,
-      signal,
-    });
+  const send: OpenSource['send'] = async (part, offset, output, signal) => {
+    const command = shellScript('exec 3>&1 1>&2', hostScript(view, script(part, offset), sendFile({})));
+    const result = await hosts.transport.run(view.dial, command, { output, timeoutMs: Infinity, signal });
     return sentIn(result, host, part.file.name);
   };
   return { kind: 'open', content, backup: { host, script }, send };
 }
 
+/** The checksum is that of the whole file, so this also reads the bytes before `offset`. */
 async function sendFromFolder(
   folder: DiskFiles,
   { file, from, to }: FilePart,
+  offset: number,
   output: Writable,
   signal: AbortSignal,
 ): Promise<Sent> {
   const checksum = new PosixChecksum();
   async function* chunks(): AsyncGenerator<Buffer> {
+    let skip = offset;
     for (const bytes of [file.kind === 'log' ? [logHeader] : [], folder.open(file, { from, to })])
       for await (const chunk of bytes) {
         checksum.add(chunk);
-        yield chunk;
+        if (skip < chunk.length) yield chunk.subarray(skip);
+        skip = Math.max(0, skip - chunk.length);
       }
   }
   try {
@@ -238,8 +249,10 @@ async function sendFromFolder(
 /** Parses what send-file.sh on `host` has printed beside the file `name`. */
 export function sentIn(result: CommandResult, host: Address, name: string): Sent {
   const remedy = `check ${host} and its disk`;
-  if (result.kind === 'unknown')
-    return { kind: 'unknown', reason: `${host}: ${result.reason}`, evidence: [], remedy };
+  if (result.kind === 'unknown') {
+    const kind = isRefusal(result.cause) ? 'failed' : 'unknown';
+    return { kind, reason: `${host}: ${result.reason}`, evidence: [], remedy };
+  }
   const {
     checksum = '',
     failed: failure = `can't send ${name}`,

@@ -1,6 +1,5 @@
 // Runs the scripts of a recovery on several hosts at once.
 
-import type { Readable } from 'node:stream';
 import type { Outcome } from '../../engine/contract/platform.js';
 import { type RetryClock, untilAnswered } from '../../engine/recovery/late-answers.js';
 import type { Address } from '../../model/ensemble.js';
@@ -9,7 +8,7 @@ import type { Transport } from '../../remote/transport.js';
 import { type Ownership, fileLibraries, scriptOutcome, changeLimitMs } from '../change/change-files.js';
 import { setAsideLibrary } from '../keep/set-aside.js';
 import { hostScript } from '../read/host-script.js';
-import { knownServer } from '../site.js';
+import { knownServer, type ServerView } from '../site.js';
 import type { ReadingHosts } from './read-sources.js';
 
 export const claimFile = shellFile(new URL('./shell/claim.sh', import.meta.url), ['run']);
@@ -19,23 +18,30 @@ export interface RecoveryHosts extends ReadingHosts {
   readonly run: string;
 }
 
+/** `script` after claim.sh and the libraries that change files. */
+export function recoveryScript(
+  { run }: RecoveryHosts,
+  host: ServerView,
+  script: ShellPart,
+  ownership?: Ownership,
+): string {
+  return hostScript(host, fileLibraries(ownership), setAsideLibrary, claimFile({ run }), script);
+}
+
 /** Runs a script that needs claim.sh, and neither starts nor stops the server. Never throws. */
 export async function runOn(
-  { cluster, transport, signal, run }: RecoveryHosts,
+  hosts: RecoveryHosts,
   address: Address,
   script: ShellPart,
   {
-    input,
     ownership,
     limitMs: timeoutMs = changeLimitMs,
-  }: { readonly input?: Readable; readonly ownership?: Ownership; readonly limitMs?: number } = {},
+  }: { readonly ownership?: Ownership; readonly limitMs?: number } = {},
 ): Promise<Outcome> {
+  const { cluster, transport, signal } = hosts;
   const host = knownServer(cluster, address);
-  const text = hostScript(host, fileLibraries(ownership), setAsideLibrary, claimFile({ run }), script);
-  return scriptOutcome(
-    host,
-    await transport.run(host.dial, text, { stdin: '', timeoutMs, signal, ...(input && { input }) }),
-  ).outcome;
+  const text = recoveryScript(hosts, host, script, ownership);
+  return scriptOutcome(host, await transport.run(host.dial, text, { stdin: '', timeoutMs, signal })).outcome;
 }
 
 /** For readers that would go on without a silent host. Only for commands that can be repeated, and have no streams. */

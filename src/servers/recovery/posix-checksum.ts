@@ -32,3 +32,10 @@ export class PosixChecksum {
     return `${~withBytes(this.#crc, Uint8Array.from(length)) >>> 0} ${this.#length}`;
   }
 }
+
+/** `CRC BYTES` of bytes in the memory. */
+export function checksumOf(bytes: Uint8Array): string {
+  const checksum = new PosixChecksum();
+  checksum.add(bytes);
+  return checksum.text();
+}

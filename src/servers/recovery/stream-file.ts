@@ -16,10 +16,12 @@ export type Sent =
 export interface Transfer {
   /** The source in messages. */
   readonly from: string;
+  /** So many bytes must pass, if that is known. */
+  readonly bytes?: number | undefined;
   readonly send: (output: Writable, signal: AbortSignal) => Promise<Sent>;
   readonly to: readonly Address[];
   readonly receive: (address: Address, input: Readable, signal: AbortSignal) => Promise<Outcome>;
-  /** Gets the size of each piece that has passed. */
+  /** Gets the size of each piece that passes. */
   readonly onBytes: (bytes: number) => void;
   /** The transfer fails if nothing has moved for this long. */
   readonly silenceMs: number;
@@ -36,6 +38,7 @@ export function streamFile(transfer: Transfer, stop: AbortSignal): Promise<Sent>
       input: new PassThrough({ highWaterMark: bufferBytes }),
     }));
     const open = new Set(transfer.to);
+    let passedBytes = 0;
     const failures: Sent[] = [];
     const fail = (failure: Sent): void => {
       failures.push(failure);
@@ -58,7 +61,8 @@ export function streamFile(transfer: Transfer, stop: AbortSignal): Promise<Sent>
       const outcome = await transfer.receive(address, input, signal);
       open.delete(address);
       const early = failed(`${address} has ended the copy before the end of the file`, `check ${address}`);
-      const end = outcome.kind === 'done' && !input.writableEnded ? early : outcome;
+      const hasAll = input.writableEnded || passedBytes === transfer.bytes;
+      const end = outcome.kind === 'done' && !hasAll ? early : outcome;
       if (end.kind !== 'done')
         fail(end.kind === 'unknown' ? { ...end, reason: `${address}: ${end.reason}` } : end);
     });
@@ -67,17 +71,21 @@ export function streamFile(transfer: Transfer, stop: AbortSignal): Promise<Sent>
       else fail(sent);
       return sent;
     });
-    const passing = passOn(
-      source,
-      targets.map(({ input }) => input),
-      signal,
-      (bytes) => {
+    const passAll = async (): Promise<void> => {
+      const inputs = targets.map(({ input }) => input);
+      await passOn(source, inputs, signal, (bytes) => {
         silence.refresh();
+        passedBytes += bytes;
         transfer.onBytes(bytes);
-      },
-    );
+      });
+      if (signal.aborted) return;
+      const { from, bytes = passedBytes } = transfer;
+      const reason = `only ${passedBytes} of ${bytes} bytes have arrived from ${from}`;
+      if (passedBytes === bytes) for (const input of inputs) input.end();
+      else fail({ kind: 'unknown', reason, evidence: [], remedy: `check the connection to ${from}` });
+    };
     try {
-      const [sent] = await Promise.all([sending, passing, ...receiving]);
+      const [sent] = await Promise.all([sending, passAll(), ...receiving]);
       return failures[0] ?? sent;
     } finally {
       clearTimeout(silence);
@@ -93,11 +101,10 @@ async function passOn(
 ): Promise<void> {
   try {
     for await (const chunk of source) {
+      onBytes(chunk.length);
       const full = inputs.filter((input) => !input.write(chunk));
       await Promise.all(full.map((input) => once(input, 'drain', { signal })));
-      onBytes(chunk.length);
     }
-    for (const input of inputs) input.end();
   } catch (error) {
     // The side that has aborted the transfer reports why.
     if (!signal.aborted) throw error;

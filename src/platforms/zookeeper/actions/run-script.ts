@@ -1,6 +1,6 @@
 // Runs the script of an action on its host, and turns what the script reports into an outcome.
 
-import { PassThrough, type Readable } from 'node:stream';
+import { PassThrough } from 'node:stream';
 import type { ListedObserver } from '../../../engine/contract/observer.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
@@ -63,8 +63,6 @@ export interface NewFiles {
 /** What a script gets besides its own inputs. */
 export interface ScriptOptions {
   readonly newFiles?: NewFiles;
-  /** The standard input of a script without `newFiles`. */
-  readonly input?: Readable;
   /** Whether followers and clients can be connected when the script stops the server. Default: no. */
   readonly isInUse?: boolean;
   /** The members that elect a new leader while `await_successor` of service.sh waits. Default: it does not wait. */
@@ -120,11 +118,10 @@ async function execute(
 async function send(
   { hosts: { cluster, transport, signal }, host }: Pick<ActionTarget, 'hosts' | 'host'>,
   text: string,
-  { newFiles, input, successors, limitMs: timeoutMs = changeLimitMs }: ScriptOptions,
+  { newFiles, successors, limitMs: timeoutMs = changeLimitMs }: ScriptOptions,
 ): Promise<CommandResult> {
   const stdin = newFiles === undefined ? '' : standardInputOf(newFiles);
-  if (successors === undefined)
-    return transport.run(host.dial, text, { stdin, timeoutMs, signal, ...(input && { input }) });
+  if (successors === undefined) return transport.run(host.dial, text, { stdin, timeoutMs, signal });
   const open = new PassThrough();
   open.write(stdin);
   const scriptEnded = new AbortController();

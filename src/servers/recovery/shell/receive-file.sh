@@ -1,9 +1,10 @@
-# Stores one new snapshot or log. end-copy.sh finds out whether it is complete.
+# Stores one new snapshot or log. end-copy.sh compares it with its source.
 
 . ./claim.sh
+. ./store-bytes.sh
 
 : "${new_name?}" # The name of the file.
-: "${source?}"   # What prints its content: `cat` for the standard input, or `file_part` if this host has the backup.
+: "${source?}"   # What prints its content: `cat` for the standard input, or `file_rest` if this host has the backup.
 
 require_claim
-text=$({ "$source" >"$(new_path "$new_name")"; } 2>&1) || fail write "$text"
+store_bytes "$(new_path "$new_name")" "$source"

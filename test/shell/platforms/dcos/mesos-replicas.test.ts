@@ -1,7 +1,7 @@
 // Reads Mesos' logs with the real script. Each master is a folder.
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -23,13 +23,18 @@ function giveReplica(host: string, clusterId = 'one', place = 'mesos/master'): v
   writeFileSync(join(root, host, 'cluster-id'), clusterId);
 }
 
-function read(source: RecoverySource, arrivingBytes = Infinity) {
+/** With `onBreak`, the loss of bytes is noticed. */
+function read(source: RecoverySource, arrivingBytes = Infinity, onBreak?: () => void) {
   const transport: Transport = {
     close: () => Promise.resolve(),
     run: async (host, script, { output }) => {
       const input = script.replaceAll(/\/var\/lib\/dcos|\/(?:opt|etc)\/mesosphere/g, join(root, host));
       const { status, stdout, stderr } = spawnSync('sh', { input });
       output?.write(stdout.subarray(0, arrivingBytes));
+      if (onBreak !== undefined && stdout.length > arrivingBytes) {
+        onBreak();
+        return { kind: 'unknown', cause: 'lost', reason: 'the line broke' };
+      }
       return { kind: 'exited', status: status ?? 1, stdout: '', stderr: stderr.toString() };
     },
   };
@@ -54,6 +59,21 @@ test.each(['snapshot/mesos-disk-7.Ab12Cd', 'snapshot/mesos-logs', 'mesos-logs'])
 test.each([0, 700])('a replica of which %i bytes arrive is unread, and not empty', async (bytes) => {
   giveReplica('a');
   expect((await read(ofA, bytes)).kind).toBe('unknown');
+});
+
+test('a replica arrives over a line that breaks again and again', async () => {
+  giveReplica('a');
+  expect(await read(ofA, 3000, () => undefined)).toMatchObject({
+    fates: [{ kind: 'copied', host: 'a' }, {}],
+  });
+});
+
+test('a replica that has changed during a break is read anew', async () => {
+  giveReplica('a');
+  const folder = join(root, 'a/mesos/master/replicated_log');
+  const empty = () => readdirSync(folder).forEach((name) => rmSync(join(folder, name)));
+  const size = spawnSync('tar', ['-cf', '-', '-C', folder, '.']).stdout.length;
+  expect(await read(ofA, size - 1, empty)).toMatchObject({ fates: [{ kind: 'begins-empty' }, {}] });
 });
 
 test('a link to a disk that is not mounted is unread too', async () => {

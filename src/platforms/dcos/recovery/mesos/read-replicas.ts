@@ -1,14 +1,17 @@
 // Reads the replicas of Mesos' logs on the masters. A log has little more than one state, so it passes through memory.
 
-import { PassThrough } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { extract } from 'tar-stream';
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { Address } from '../../../../model/ensemble.js';
 import type { RecoverySource } from '../../../../planner/recovery/recovery.js';
+import { commandOutput } from '../../../../remote/command-output.js';
+import { copyAttempts, isRefusal, usualPatience } from '../../../../remote/copy-attempts.js';
 import { type ShellPart, shellFile, shellScript } from '../../../../remote/shell-file.js';
+import type { CommandResult } from '../../../../remote/transport.js';
 import type { HostReach } from '../../../../servers/host/run-script.js';
 import { hostLines } from '../../../../servers/host/shell-report.js';
+import { checksumOf } from '../../../../servers/recovery/posix-checksum.js';
 import { masterLibrary } from '../../shell-libraries.js';
 import { type FoundReplica, chooseReplica } from './choose-replica.js';
 import { replicaStateIn } from './replica-state.js';
@@ -20,9 +23,10 @@ import {
 import { mesosLogTitles } from '../../../../planner/recovery/mesos-wording.js';
 
 const replicaFile = shellFile(new URL('../shell/replica.sh', import.meta.url), ['log_name']);
-const sendReplicaFile = shellFile(new URL('../shell/send-replica.sh', import.meta.url), ['backup']);
-
-export const replicaLimitMs = 600_000;
+const sendReplicaFile = shellFile(new URL('../shell/send-replica.sh', import.meta.url), [
+  'backup',
+  'arrived',
+]);
 
 /** replica.sh for this log. */
 export function replicaLibrary(log: MesosLogName): ShellPart {
@@ -42,7 +46,7 @@ type NotRead = Exclude<Outcome, { readonly kind: 'done' }>;
 
 /** Read-only; never throws because of a host. */
 export async function fetchReplica(
-  { transport, signal }: HostReach,
+  hosts: HostReach,
   log: MesosLogName,
   { host, backup }: { readonly host: Address; readonly backup?: string | undefined },
 ): Promise<FetchedReplica | NotRead> {
@@ -52,16 +56,9 @@ export async function fetchReplica(
     evidence: [],
     remedy: `check ${host} and its disk. If that replica is beyond repair, move its folder away`,
   });
-  const output = new PassThrough();
-  const script = shellScript(
-    'exec 3>&1 1>&2',
-    replicaLibrary(log),
-    sendReplicaFile({ backup: backup ?? '' }),
+  const { result, archive } = await fetchTar(hosts, host, (arrived) =>
+    shellScript('exec 3>&1 1>&2', replicaLibrary(log), sendReplicaFile({ backup: backup ?? '', arrived })),
   );
-  const [result, archive] = await Promise.all([
-    transport.run(host, script, { output, timeoutMs: replicaLimitMs, signal }).finally(() => output.end()),
-    buffer(output),
-  ]);
   if (result.kind === 'unknown') return unread(result.reason);
   const { clusterId, sent, detail } = Object.fromEntries(hostLines(result.stderr));
   if (result.status !== 0 || clusterId === undefined) return unread(detail ?? `status ${result.status}`);
@@ -76,6 +73,37 @@ export async function fetchReplica(
     archive,
     clusterId,
   };
+}
+
+/** After a break it continues at the offset. If the files have changed meanwhile, it begins anew. */
+async function fetchTar(
+  { transport, signal }: HostReach,
+  host: Address,
+  script: (arrivedBytes: number) => string,
+): Promise<{ readonly result: CommandResult; readonly archive: Buffer }> {
+  const mayContinue = copyAttempts(signal, usualPatience);
+  let archive = Buffer.alloc(0);
+  for (;;) {
+    const offset = archive.length;
+    const output = commandOutput(transport, host, script(offset), {
+      signal,
+      silenceMs: usualPatience.silenceMs,
+    });
+    const chunks: Buffer[] = [archive];
+    for await (const chunk of output.chunks) chunks.push(chunk);
+    archive = Buffer.concat(chunks);
+    const result = output.result();
+    if (result.kind === 'unknown') {
+      // A master that has never answered is not waited for: it can be lost.
+      if (archive.length === 0 || isRefusal(result.cause) || !(await mayContinue(archive.length)))
+        return { result, archive };
+    } else if (
+      offset === 0 ||
+      Object.fromEntries(hostLines(result.stderr))['checksum'] === checksumOf(archive)
+    )
+      return { result, archive };
+    else archive = Buffer.alloc(0);
+  }
 }
 
 async function filesIn(archive: Buffer): Promise<ReadonlyMap<string, Buffer>> {

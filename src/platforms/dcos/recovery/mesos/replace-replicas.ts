@@ -1,17 +1,17 @@
 // Keeps and replaces the replicas of Mesos' logs on stopped masters. Each function is safe to repeat.
 
-import { Readable } from 'node:stream';
 import { failed } from '../../../../engine/contract/outcome.js';
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { TaskOutputs } from '../../../../engine/contract/task-data.js';
 import { invariant } from '../../../../model/invariant.js';
 import { type ShellPart, shellFile } from '../../../../remote/shell-file.js';
-import { onEachHost, runOn } from '../../../../servers/recovery/host-work.js';
-import { PosixChecksum } from '../../../../servers/recovery/posix-checksum.js';
+import { onEachHost, recoveryScript, runOn } from '../../../../servers/recovery/host-work.js';
 import type { SiteWork } from '../../../../servers/recovery/recovery-site.js';
+import { bufferSource, storeFile } from '../../../../servers/recovery/store-file.js';
+import { knownServer } from '../../../../servers/site.js';
 import { stopLibrary } from '../../shell-libraries.js';
 import { keepsAgreed } from './choose-replica.js';
-import { fetchReplica, readMesosLogs, replicaLibrary, replicaLimitMs } from './read-replicas.js';
+import { fetchReplica, readMesosLogs, replicaLibrary } from './read-replicas.js';
 import {
   type MesosLogFate,
   type MesosLogName,
@@ -20,7 +20,12 @@ import {
 import { mesosLogTitles } from '../../../../planner/recovery/mesos-wording.js';
 
 const keepReplicaFile = shellFile(new URL('../shell/keep-replica.sh', import.meta.url));
-const replaceReplicaFile = shellFile(new URL('../shell/replace-replica.sh', import.meta.url), ['checksum']);
+const replicaDraftFile = shellFile(new URL('../shell/replica-draft.sh', import.meta.url), ['checksum']);
+const receiveReplicaFile = shellFile(new URL('../shell/receive-replica.sh', import.meta.url));
+const replaceReplicaFile = shellFile(new URL('../shell/replace-replica.sh', import.meta.url));
+
+/** For work on the disk of a master. A replica has at most 1 GB. */
+const replicaLimitMs = 600_000;
 
 /** Mesos has run since the operator saw the plan, so this also decides again. */
 export async function keepMesosLogs({
@@ -66,11 +71,12 @@ export async function replaceMesosLogs(work: SiteWork): Promise<Outcome> {
 }
 
 async function replaceLog({ hosts, targets }: SiteWork, fate: MesosLogFate): Promise<Outcome> {
-  const script = (checksum: string): ShellPart => [
+  const libraries = (checksum: string): ShellPart => [
     replicaLibrary(fate.log),
     stopLibrary,
-    replaceReplicaFile({ checksum }),
+    replicaDraftFile({ checksum }),
   ];
+  const script = (checksum: string): ShellPart => [libraries(checksum), replaceReplicaFile({})];
   if (fate.kind !== 'copied') {
     const emptied = fate.kind === 'stays' ? fate.unusable.map(({ host }) => host) : targets;
     return onEachHost(emptied, (address) => runOn(hosts, address, script('')));
@@ -79,15 +85,17 @@ async function replaceLog({ hosts, targets }: SiteWork, fate: MesosLogFate): Pro
   if (replica.kind !== 'fetched') return replica;
   const { state, archive } = replica;
   if (state.kind !== 'whole' || state.position !== fate.position) return changedLog(fate.log);
-  const checksum = new PosixChecksum();
-  checksum.add(archive);
+  const source = bufferSource(archive);
   // The best replica stays untouched, so that a recovery which replaces this one finds it too.
-  return onEachHost(
-    targets.filter((address) => address !== fate.host || fate.backup !== undefined),
-    (address) =>
-      runOn(hosts, address, script(checksum.text()), {
-        input: Readable.from([archive]),
-        limitMs: replicaLimitMs,
-      }),
+  const others = targets.filter((address) => address !== fate.host || fate.backup !== undefined);
+  const storing = others.map((address) => {
+    const host = knownServer(hosts.cluster, address);
+    const receiving = [libraries(source.checksum), receiveReplicaFile({})];
+    return { host, script: (library: ShellPart) => recoveryScript(hosts, host, [library, receiving]) };
+  });
+  const sent = await storeFile(hosts, source, storing);
+  if (sent.kind !== 'sent') return sent;
+  return onEachHost(others, (address) =>
+    runOn(hosts, address, script(source.checksum), { limitMs: replicaLimitMs }),
   );
 }

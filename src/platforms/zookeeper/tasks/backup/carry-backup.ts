@@ -4,22 +4,25 @@
 import { pipeline } from 'node:stream/promises';
 import { failed } from '../../../../engine/contract/outcome.js';
 import type { Outcome } from '../../../../engine/contract/platform.js';
-import { shellFile } from '../../../../remote/shell-file.js';
-import { backupSubfolder } from '../../../../servers/disk/backups.js';
+import { shellFile, type ShellPart } from '../../../../remote/shell-file.js';
+import { fileLibraries } from '../../../../servers/change/change-files.js';
+import { backupsLibrary, backupSubfolder } from '../../../../servers/disk/backups.js';
+import type { DiskFile } from '../../../../servers/disk/disk-files.js';
 import { hostDisk } from '../../../../servers/disk/host-disk.js';
 import { runScript } from '../../actions/run-script.js';
 import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
 import { diskOwnerOf } from '../../../../servers/read/disk-site.js';
 import type { HostView } from '../../observe/host-view.js';
 import { ownershipOn } from '../../observe/ownership.js';
-import { type Sent, streamFile } from '../../../../servers/recovery/stream-file.js';
+import { hostScript } from '../../../../servers/read/host-script.js';
+import { type FileSource, storeFile } from '../../../../servers/recovery/store-file.js';
+import type { Sent } from '../../../../servers/recovery/stream-file.js';
 
 const receiveBackupFile = shellFile(new URL('./shell/receive-backup.sh', import.meta.url), [
   'run',
   'file_name',
 ]);
-
-const silenceMs = 120_000;
+const endBackupFile = shellFile(new URL('./shell/end-backup.sh', import.meta.url), ['run']);
 
 /** The files pass through this machine. Never throws. */
 export async function carryBackup(
@@ -29,31 +32,31 @@ export async function carryBackup(
   to: HostView,
 ): Promise<Outcome> {
   const remedy = `check ${from.address}`;
-  const backup = await hostDisk(hosts, diskOwnerOf(from), backupSubfolder(run));
+  const list = () => hostDisk(hosts, diskOwnerOf(from), backupSubfolder(run));
+  const backup = await list();
   if (backup.kind === 'unknown') return failed(backup.reason, remedy);
   const ownership = await ownershipOn(hosts, [from.address]);
   for (const file of backup.listing.files) {
-    const script = receiveBackupFile({ run, file_name: file.name });
-    // 1 MB/s, for a slow line.
-    const limitMs = silenceMs + file.size / 1000;
-    const sent = await streamFile(
-      {
-        from: from.address,
-        // Each snapshot and record has its own checksum, which a restore verifies.
-        send: (output, signal) =>
-          pipeline(backup.open(file, 'all'), output, { signal, end: false }).then(
-            (): Sent => ({ kind: 'sent', checksum: '' }),
-            (error: unknown) => failed(`${file.name} was not sent: ${String(error)}`, remedy),
-          ),
-        to: [to.address],
-        receive: (_, input, signal) =>
-          runScript({ hosts: { ...hosts, signal }, host: to }, script, { input, ownership, limitMs }),
-        onBytes: () => undefined,
-        silenceMs,
-      },
-      hosts.signal,
-    );
+    // Each snapshot and record has its own checksum, which a restore verifies.
+    const send: FileSource['send'] = async (offset, output, signal) => {
+      const now = offset === 0 ? backup : await list();
+      if (now.kind === 'unknown') return { ...now, evidence: [], remedy };
+      if (!now.listing.files.some((other) => isSameFile(other, file)))
+        return failed(`${file.name} has changed while it was copied`, remedy);
+      return pipeline(now.open(file, { from: offset }), output, { signal, end: false }).then(
+        (): Sent => ({ kind: 'sent', checksum: '' }),
+        (error: unknown) => failed(`${file.name} was not sent: ${String(error)}`, remedy),
+      );
+    };
+    const receiving = receiveBackupFile({ run, file_name: file.name });
+    const script = (library: ShellPart): string =>
+      hostScript(to, fileLibraries(ownership), backupsLibrary, library, receiving);
+    const sent = await storeFile(hosts, { from: from.address, send }, [{ host: to, script }]);
     if (sent.kind !== 'sent') return sent;
   }
-  return runScript({ hosts, host: to }, receiveBackupFile({ run, file_name: '' }), { ownership });
+  return runScript({ hosts, host: to }, endBackupFile({ run }), { ownership });
+}
+
+function isSameFile(one: DiskFile, other: DiskFile): boolean {
+  return (['name', 'identity', 'size', 'changedAt'] as const).every((key) => one[key] === other[key]);
 }

@@ -3,6 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import type { Transport } from '../../../../../src/remote/transport.js';
 import { mastersIn } from '../../../../../src/operations/history/earlier-agents.js';
 import { viewOf } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
 import { BroughtError } from '../../../../../src/servers/brought/brought-file.js';
@@ -10,6 +12,9 @@ import { manifestIn } from '../../../../../src/servers/brought/check-manifest.js
 import { scanLog } from '../../../../../src/servers/disk/formats/log-format.js';
 import { scanSnapshot } from '../../../../../src/servers/disk/formats/snapshot-format.js';
 import { znodeChanges } from '../../../../../src/servers/disk/formats/znode-versions.js';
+import { bytesFromHost } from '../../../../../src/servers/disk/host-bytes.js';
+import { unknownBecause } from '../../../../../src/servers/disk/read-disk.js';
+import { bufferSource, storeFile } from '../../../../../src/servers/recovery/store-file.js';
 import { hostDisk } from '../../../../../src/servers/disk/host-disk.js';
 import { scanIn } from '../../../../../src/servers/java/scan-data.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
@@ -206,6 +211,32 @@ export const recoveryParsers: readonly Parser[] = [
     files: ['platforms/zookeeper/recovery/check-gone'],
     seeds: ['2181=open\n2888=refused\n3888=silent'],
     parse: (text) => tryGoneFrom({ ...printing(text), cluster }, 'a', 'b'),
+  },
+  {
+    name: 'the bytes of a file on a host',
+    files: ['servers/disk/host-bytes'],
+    seeds: ['16 20 7:457:1798000000\nZKSN'],
+    parse: (text) => {
+      const outputs = [text];
+      const run: Transport['run'] = async (_host, _command, { output }) => {
+        for (const bytes of outputs.splice(0)) output?.write(bytes);
+        return { kind: 'exited', status: 0, stdout: '', stderr: text };
+      };
+      const { transport, signal } = printing('');
+      const hosts = { transport: { ...transport, run }, signal };
+      const chunks = bytesFromHost(hosts, { dial: 'a', script: () => '' }, '/log.1', 'all');
+      return buffer(chunks).catch(unknownBecause);
+    },
+  },
+  {
+    name: 'the size of a stored file',
+    files: ['servers/recovery/store-file'],
+    seeds: ['stored=0\n'],
+    parse: (stdout) => {
+      const targets = [{ host: viewOf(cluster, 'a'), script: () => '' }];
+      const patience = { silenceMs: 50_000, pausesMs: [] };
+      return storeFile(printing(stdout), bufferSource(Buffer.alloc(0)), targets, patience);
+    },
   },
   {
     name: 'the checksum of a sent file',
