@@ -81,7 +81,7 @@ export function comparisonWords({ withSource, betweenServers }: DataComparison):
   const isEqual = withSource.kind === 'equal';
   return [
     withSource.by === 'first-transaction'
-      ? `the leader has started with ${isEqual ? 'the' : 'another'} digest ${isEqual ? 'that' : 'than'} the source has recorded for its last transaction`
+      ? `the leader has started with ${isEqual ? 'the' : 'another'} digest ${isEqual ? 'that' : 'than'} follows from the one that the source has recorded`
       : `${isEqual ? 'no' : 'a'} server has found a difference from the digests in the source while it loaded the data`,
     between,
   ];

@@ -103,7 +103,12 @@ function ownerNeeds({ ofKind }: Tree, server: LoadSettings): readonly Need[] {
   ]);
 }
 
-/** `FileSnap.deserialize` reads the parts that its own settings would write. From 3.9, it can take one for the other. */
+const withoutZxid = '-Dzookeeper.serializeLastProcessedZxid.enabled=false';
+
+/**
+ * `FileSnap.deserialize` reads the parts that its own settings would write. From 3.9, it can take one for the other. The
+ * remedy makes it read neither: with only the `digest.enabled` of the source, it would fail at its own present snapshots.
+ */
 function snapshotEndNeed({ snapshotParts: parts }: Tree, { settings, version }: LoadSettings): Need | false {
   const reads = (key: string, since: string): boolean =>
     compareVersions(version, since) >= 0 && (settings.get(key)?.toLowerCase() ?? 'true') === 'true';
@@ -114,7 +119,7 @@ function snapshotEndNeed({ snapshotParts: parts }: Tree, { settings, version }: 
   return (
     isMisread && {
       because: `the snapshot was written ${parts.hasDigest ? 'with' : 'without'} digests, so its server would take it for damaged`,
-      option: `-Dzookeeper.digest.enabled=${parts.hasDigest}`,
+      option: (parts.hasDigest ? [withoutZxid] : ['-Dzookeeper.digest.enabled=false', withoutZxid]).join(' '),
     }
   );
 }

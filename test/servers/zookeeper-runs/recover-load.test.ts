@@ -1,7 +1,7 @@
 // A restore stops no server for data that the servers could not serve. After the printed remedy, it works.
 // @module-tag long
 
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { createNode } from '../../../src/clients/zookeeper/client.js';
@@ -29,17 +29,16 @@ async function labWithOptions(members: readonly string[], version: string | null
   };
   /** Returns the message, in one line. */
   const expectRefusal = async (...source: readonly string[]): Promise<string> => {
-    const { epoch } = await lab.observe('zk1');
     const { status, err } = await lab.command('recover', ...source, '--confirm', 'test');
     expect(status, err).toBe(5);
     await lab.expectNodes(members, '/former', 5);
-    expect((await lab.observe('zk1')).epoch).toBe(epoch);
+    expect(existsSync(join(lab.home, 'runs'))).toBe(false);
     return err.replaceAll(/\s+/g, ' ');
   };
   return { ...lab, restartWith, beginAnew, expectRefusal };
 }
 
-const optionIn = (message: string): string => /the Java option (\S+),/.exec(message)?.[1] ?? message;
+const optionIn = (message: string): string => /the Java option ([^,]+),/.exec(message)?.[1] ?? message;
 
 test.each([
   [
@@ -59,7 +58,7 @@ test.each([
     '',
     [1, 1],
     '-Dzookeeper.digest.enabled=false',
-    /digest\.enabled=true/,
+    /^-Dzookeeper\.serializeLastProcessedZxid/,
   ],
   [
     'a snapshot without a digest',
@@ -86,7 +85,7 @@ test.each([
 
   const option = optionIn(await lab.expectRefusal('--from-file', archive));
   expect(option).toMatch(remedy);
-  await lab.restartWith(option);
+  await lab.restartWith(`${ofTarget} ${option}`);
   await lab.recover('--from-file', archive);
   await lab.expectNodes(members, '/former', 5 + count);
 });
