@@ -76,7 +76,7 @@ test.each([
 test('a stopped server can have the option, so it gets a hint', () => {
   const stopped = { ...server('3.8.0'), options: { kind: 'stopped' } } as const;
   expect(loadProblems({ tree: { ...plain, ...large }, longestBytes: 1 }, stopped)).toMatchObject([
-    { kind: 'hint', seen: expect.stringContaining('-Djute.maxbuffer=3000000') },
+    { kind: 'hint', seen: expect.stringContaining('-Djute.maxbuffer=3000000') as unknown },
   ]);
 });
 

@@ -76,6 +76,9 @@ function bufferNeed({ tree, longestBytes }: SourceData, { settings, version }: L
   );
 }
 
+const ttlWords = (count: number): string =>
+  `the data have ${countWords(count, 'znode')} with a time to live, which its server would delete as the leader, and keep as a follower`;
+
 /**
  * `EphemeralType.get` reads the owner of a znode by these settings. What it does not know is an ephemeral znode without a
  * session, and `ZooKeeperServer.loadData` deletes that, on the leader alone.
@@ -83,15 +86,13 @@ function bufferNeed({ tree, longestBytes }: SourceData, { settings, version }: L
 function ownerNeeds({ ofKind }: Tree, server: LoadSettings): readonly Need[] {
   const [ttl, old] = [ofKind.get('ttl') ?? 0, ofKind.get('ttl-3.5.3') ?? 0];
   const isExtended = isSettingOn(server, 'extendedTypesEnabled');
-  const deleted = (count: number): string =>
-    `the data have ${countWords(count, 'znode')} with a time to live, which its server would delete as the leader, and keep as a follower`;
   if (compareVersions(server.version, '3.5.4') < 0) return [];
   return compact([
     ttl + old > 0 &&
-      !isExtended && { because: deleted(ttl + old), option: '-Dzookeeper.extendedTypesEnabled=true' },
+      !isExtended && { because: ttlWords(ttl + old), option: '-Dzookeeper.extendedTypesEnabled=true' },
     old > 0 &&
       !isSettingOn(server, 'emulate353TTLNodes') && {
-        because: deleted(old),
+        because: ttlWords(old),
         option: '-Dzookeeper.emulate353TTLNodes=true',
       },
     ofKind.has('session-255') &&

@@ -62,15 +62,17 @@ function best(answers: readonly Answer[]): Answer {
   return answers.includes('allowed') ? 'allowed' : answers.includes('unsure') ? 'unsure' : 'refused';
 }
 
+/** The scheme of a setting that names a superuser. */
+const schemeOf = (key: string): string | undefined =>
+  key.startsWith('superUser')
+    ? 'sasl'
+    : {
+        'DigestAuthenticationProvider.superDigest': 'digest',
+        'X509AuthenticationProvider.superUser': 'x509',
+      }[key];
+
 function asSuperuser(login: OwnLogin, server: Pick<LoadSettings, 'settings' | 'options'>): Answer {
   if (server.settings.get('skipACL') === 'yes') return 'allowed';
-  const schemeOf = (key: string): string | undefined =>
-    key.startsWith('superUser')
-      ? 'sasl'
-      : {
-          'DigestAuthenticationProvider.superDigest': 'digest',
-          'X509AuthenticationProvider.superUser': 'x509',
-        }[key];
   const answers = [...server.settings].flatMap(([key, id]) => {
     const scheme = schemeOf(key);
     return scheme === undefined ? [] : [matches({ scheme, id }, login, server)];

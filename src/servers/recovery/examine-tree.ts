@@ -83,16 +83,18 @@ export async function examineTree(hosts: ReadingHosts, subject: TreeSubject): Pr
   return { sessions, znodes: tree.znodes, problems: byCause([...ofServers.flat(), ...ofLogin]) };
 }
 
+/** The settings that check-load.ts looks at, as one text. */
+const startOf = ({ version, settings, options }: LoadSettings): string =>
+  JSON.stringify([
+    version,
+    options.kind === 'known' && heapOptions(options.all),
+    [...settings]
+      .filter(([key]) => /^jute\.|^digest\.|^extendedTypes|^emulate353|^serializeLast/.test(key))
+      .sort(([a], [b]) => a.localeCompare(b)),
+  ]);
+
 /** Whether no running server is known to start otherwise than `model`. */
 function areLike(model: Address, loads: readonly LoadSettings[]): boolean {
-  const startOf = ({ version, settings, options }: LoadSettings): string =>
-    JSON.stringify([
-      version,
-      options.kind === 'known' && heapOptions(options.all),
-      [...settings]
-        .filter(([key]) => /^jute\.|^digest\.|^extendedTypes|^emulate353|^serializeLast/.test(key))
-        .sort(([a], [b]) => a.localeCompare(b)),
-    ]);
   const own = loads.find(({ address }) => address === model);
   return loads.every(
     (load) => load.options.kind !== 'known' || (own !== undefined && startOf(load) === startOf(own)),
@@ -135,9 +137,10 @@ async function loginProblems(
   });
 }
 
+const isSame = (a: HostProblem) => (b: HostProblem) => a.kind === b.kind && a.seen === b.seen;
+
 /** One problem for all servers that have it. */
 function byCause(problems: readonly HostProblem[]): readonly HostProblem[] {
-  const isSame = (a: HostProblem) => (b: HostProblem) => a.kind === b.kind && a.seen === b.seen;
   return problems
     .filter((problem, index) => problems.findIndex(isSame(problem)) === index)
     .map((problem) => {

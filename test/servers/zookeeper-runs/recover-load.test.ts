@@ -104,13 +104,9 @@ test('znodes with a time to live, and an access list that refuses our login', as
   writeFileSync(clusterFile, renderClusterFile({ ...cluster, security: { node: '/a/succession' } }));
   const { recovery, tasks } = await lab.recover(...source);
   expect(recovery?.znodes).toBe(reportedByServer.znodes);
-  expect(tasks.map(({ outputs }) => outputs)).toEqual(
-    expect.arrayContaining([
-      { endedSessions: expect.objectContaining({ sessions: 4, ephemerals: reportedByServer.ephemerals }) },
-      {
-        dataComparison: { withSource: { kind: 'equal', by: 'first-transaction' }, betweenServers: 'digests' },
-      },
-    ]),
-  );
+  expect(Object.assign({}, ...tasks.map(({ outputs }) => outputs))).toMatchObject({
+    endedSessions: { sessions: reportedByServer.sessions, ephemerals: reportedByServer.ephemerals },
+    dataComparison: { withSource: { kind: 'equal', by: 'first-transaction' }, betweenServers: 'digests' },
+  });
   for (const member of members) expect(await lab.namesOn(member, '/')).toContain('ttl');
 });

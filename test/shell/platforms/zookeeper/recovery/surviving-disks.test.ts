@@ -180,7 +180,7 @@ test(
       options: { kind: 'stopped' },
     } as const;
     expect(loadProblems({ ...content, tree: null }, stopped)).toMatchObject([
-      { kind: 'hint', seen: expect.stringMatching(/maxbuffer=25\d{5}/) },
+      { kind: 'hint', seen: expect.stringMatching(/maxbuffer=25\d{5}/) as unknown },
     ]);
   },
 );
