@@ -8,7 +8,7 @@ import { type BroughtDisk, type BroughtStream, broughtDisk } from '../servers/br
 import { readZnodeHistory } from '../servers/brought/znode-history.js';
 import { type DiskContent, partBytes } from '../servers/disk/disk-content.js';
 import { countingOpen, readDisk, readingProgress, unknownBecause } from '../servers/disk/read-disk.js';
-import { compareSnapshotDigest, withSnapshotDigest } from '../servers/disk/snapshot-digest.js';
+import { compareSnapshotDigest, withSnapshotDigest } from '../servers/tree/snapshot-digest.js';
 import { readTree } from '../servers/tree/read-tree.js';
 import { fallWarning, uncountedWarning, wayBackFrom } from './backup/backup-warnings.js';
 import { type OperationContext, lineSchema, commonFields, operate } from './operate.js';

@@ -21,7 +21,7 @@ import { unprovedChanges } from '../disk/epoch-changes.js';
 import type { LogScan, RecordRun } from '../disk/formats/log-format.js';
 import type { SnapshotScan } from '../disk/formats/snapshot-format.js';
 import { readDisk, scanFiles } from '../disk/read-disk.js';
-import { compareSnapshotDigest } from '../disk/snapshot-digest.js';
+import { compareSnapshotDigest } from '../tree/snapshot-digest.js';
 import { type FilePart, piecesOf, type ScannedLog } from '../disk/transaction-chain.js';
 import { type HistoryReach, historyStart, maxSnapshots, reachOf } from './history-reach.js';
 

@@ -4,7 +4,7 @@ import { invariant } from '../../model/invariant.js';
 import { fallWords } from '../archive/znode-fall.js';
 import { readZnodeHistory } from '../brought/znode-history.js';
 import { unknownBecause } from '../disk/read-disk.js';
-import { compareSnapshotDigest, withSnapshotDigest } from '../disk/snapshot-digest.js';
+import { compareSnapshotDigest, withSnapshotDigest } from '../tree/snapshot-digest.js';
 import { readTree } from '../tree/read-tree.js';
 import type { FoundSource } from './find-moment.js';
 import { type ReadingHosts, sourceFacts } from './read-sources.js';

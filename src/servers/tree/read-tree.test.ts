@@ -6,6 +6,7 @@ import { completeSnapshot } from '../../../test/support/zookeeper/data-files.js'
 import { mixedTree, mixedTreeFolder, reportedByServer } from '../../../test/support/zookeeper/mixed-tree.js';
 import { snapshotEnd } from '../disk/formats/snapshot-format.js';
 import { readTree, type TreeQuestions } from './read-tree.js';
+import { compareSnapshotDigest } from './snapshot-digest.js';
 
 async function treeOf(start?: bigint, last?: bigint, questions: TreeQuestions = { digest: true }) {
   const content = await mixedTree(start, last);
@@ -70,4 +71,13 @@ test('the size of the chunks does not matter', async () => {
 test('a snapshot in another format is unknown', async () => {
   const { needed } = await mixedTree();
   expect(await readTree(() => Readable.from([completeSnapshot]), needed)).toMatchObject({ kind: 'unknown' });
+});
+
+test('a digest that a healthy leader has logged wrongly is no damage', async () => {
+  const content = await mixedTree(0x55n, 0x60n);
+  expect(content.digest).not.toBeNull();
+  expect(await compareSnapshotDigest(content.at, content)).toEqual({ kind: 'not-compared' });
+  expect(await compareSnapshotDigest(content.at, { ...content, digest: '1' })).toMatchObject({
+    kind: 'differ',
+  });
 });

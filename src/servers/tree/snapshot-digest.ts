@@ -5,20 +5,21 @@
 // the log of a follower. So later writes during the snapshot do not matter.
 
 import { isUsable } from '../../planner/recovery/choose-disk.js';
-import type { DiskContent } from './disk-content.js';
-import { type DiskFiles, UnreadableFileError, zxidText } from './disk-files.js';
-import { digestIn } from './formats/log-format.js';
-import { operationsIn } from './formats/transaction-format.js';
-import { firstLogged } from './log-records.js';
+import type { DiskContent } from '../disk/disk-content.js';
+import { type DiskFiles, UnreadableFileError, zxidText } from '../disk/disk-files.js';
+import { digestIn } from '../disk/formats/log-format.js';
+import { operationsIn } from '../disk/formats/transaction-format.js';
+import { firstLogged } from '../disk/log-records.js';
+import { readTree } from './read-tree.js';
 
-/** `not-compared`: the snapshot or the transaction has no digest, or no log has that transaction. */
+/** `not-compared`: the snapshot or the transaction has no digest, no log has that transaction, or its digest is wrong. */
 export type SnapshotDigest =
   { readonly kind: 'equal' | 'not-compared' } | { readonly kind: 'differ'; readonly reason: string };
 
 /** Judges the snapshot from which a server would start. Throws as `open` does. */
 export async function compareSnapshotDigest(
   disk: DiskFiles,
-  { needed, snapshotReach: zxid, snapshotDigest, damage }: DiskContent,
+  { needed, snapshotReach: zxid, snapshotDigest, digest, damage }: DiskContent,
 ): Promise<SnapshotDigest> {
   const snapshot = needed.find(({ file }) => file.kind === 'snapshot');
   if (snapshot === undefined || snapshotDigest === null) return { kind: 'not-compared' };
@@ -30,6 +31,10 @@ export async function compareSnapshotDigest(
   const logged = record?.zxid === zxid ? certainDigestIn(record.content) : null;
   if (logged === null) return { kind: 'not-compared' };
   if (logged === snapshotDigest) return { kind: 'equal' };
+  // The leader computes a digest in advance. After a write of the root, it can be wrong until no request waits. A server
+  // with other znodes still differs at the last transaction.
+  const tree = digest === null ? null : await readTree(disk.open, needed, { digest: true });
+  if (tree?.kind === 'tree' && tree.digest?.() === digest) return { kind: 'not-compared' };
   return {
     kind: 'differ',
     reason: `${snapshot.file.name} has the digest ${snapshotDigest} after transaction ${zxidText(zxid)}, but the leader has logged ${logged}. So its server had other znodes than the leader`,
