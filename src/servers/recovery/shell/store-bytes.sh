@@ -17,7 +17,8 @@ store_bytes() {
   exec 9<&-
   if [ -n "$offset" ]; then
     [ "$offset" != 0 ] || [ ! -e "$1" ] || text=$(rm -f "$1" 2>&1) || fail write "$text"
-    text=$({ write_at_offset "$2" 1<>"$1"; } 2>&1) || fail write "$text"
+    # Within a command substitution, bash 5.2 takes `1<>` for `0<>`.
+    text=$({ write_at_offset "$2" 4<>"$1" >&4; } 2>&1) || fail write "$text"
   fi
   say stored "$(stat -c %s "$1" 2>/dev/null || echo 0)"
 }

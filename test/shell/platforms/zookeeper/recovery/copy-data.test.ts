@@ -11,6 +11,7 @@ import type { RecoverySource } from '../../../../../src/planner/recovery/recover
 import { viewOf } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
 import { carryBackup } from '../../../../../src/platforms/zookeeper/tasks/backup/carry-backup.js';
 import { localTransport } from '../../../../../src/remote/local.js';
+import { quote } from '../../../../../src/remote/quote.js';
 import type { CommandResult, Transport } from '../../../../../src/remote/transport.js';
 import { logHeader } from '../../../../../src/servers/disk/formats/log-format.js';
 import { copyData, type FurtherLog } from '../../../../../src/servers/recovery/copy-data.js';
@@ -73,6 +74,16 @@ test.each<['backup' | 'folder', 'input' | 'output', Partial<LineFault>]>([
     breakingLine(transport, (one) => (one === stream ? { bytes: 100_001, ...fault } : null)),
   );
   expect(await copy(kind)).toMatchObject({ kind: 'done' });
+  expectCopies();
+});
+
+test('the copy also continues where sh is bash', async () => {
+  const { copy, expectCopies } = ensemble((transport) => {
+    const run: Transport['run'] = (host, command, options) =>
+      transport.run(host, quote('bash', '--posix', '-c', command), options);
+    return breakingLine({ ...transport, run }, () => ({ bytes: 100_001 }));
+  });
+  expect(await copy('backup')).toMatchObject({ kind: 'done' });
   expectCopies();
 });
 
