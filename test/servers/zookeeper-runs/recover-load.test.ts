@@ -94,7 +94,8 @@ test('znodes with a time to live, and an access list that refuses our login', as
   const members = ['zk1', 'zk2', 'zk3'];
   const lab = await labWithOptions(members);
   await lab.beginAnew('');
-  const source = ['--from-folder', mixedTreeFolder];
+  // The last transaction is a refused request, which has no digest.
+  const source = ['--from-folder', mixedTreeFolder, '--before', '0x197'];
   const message = await lab.expectRefusal(...source);
   expect(message).toMatch(/ACL of \/succession does not give your login the right to create/);
   await lab.restartWith(optionIn(message));

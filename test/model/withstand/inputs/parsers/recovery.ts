@@ -1,7 +1,5 @@
 // What the scripts of a recovery print, and the transaction logs that it reads.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type { Transport } from '../../../../../src/remote/transport.js';
@@ -22,7 +20,7 @@ import { tryGoneFrom } from '../../../../../src/platforms/zookeeper/recovery/che
 import { sentIn } from '../../../../../src/servers/recovery/copy-data.js';
 import { readPlace } from '../../../../../src/servers/recovery/host-state.js';
 import { completeSnapshot, logRecord } from '../../../../support/zookeeper/data-files.js';
-import { mixedTreeFolder } from '../../../../support/zookeeper/mixed-tree.js';
+import { snapshotWith } from '../../../../support/zookeeper/tree-files.js';
 import { FormatError } from '../../../../../src/servers/disk/formats/byte-window.js';
 import { readHeap, readLoadSettings } from '../../../../../src/servers/recovery/load-settings.js';
 import { TreeReader } from '../../../../../src/servers/tree/read-tree.js';
@@ -80,7 +78,7 @@ export const recoveryParsers: readonly Parser[] = [
   {
     name: 'the tree in a snapshot',
     files: [],
-    seeds: [readFileSync(join(mixedTreeFolder, 'snapshot.55'), 'latin1')],
+    seeds: [snapshotWith({ '': {}, '/a': {}, '/a/b': {} }, 7).toString('latin1')],
     parse: (text) =>
       new TreeReader(0n, { digest: true, aclPaths: [''] })
         .finish({ name: 'snapshot.1', chunks: chunksOf(text) })
@@ -103,7 +101,7 @@ export const recoveryParsers: readonly Parser[] = [
       const host = {
         address: 'a',
         view: viewOf(cluster, 'a'),
-        service: { port: 'open' } as const,
+        service: { port: 'open', version: '3.8.0' } as const,
         server: { running: true, settings: new Map() },
       };
       return readHeap(hosts, host, await readLoadSettings(hosts, host, undefined));
