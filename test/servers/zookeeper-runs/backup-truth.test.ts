@@ -148,6 +148,17 @@ test.for(cases(['3.8', '3.4.14'], ['3.6.4', '3.10.0']))(
   },
 );
 
+test('a follower that has just got the leader’s snapshot has old files, but a short history', async () => {
+  const lab = await truthLab('3.8', 200);
+  await lab.write(lab.leader, '/app', 400);
+  await lab.order('kill', lab.odd);
+  await lab.write(lab.leader, '/more', 800);
+  await lab.start(lab.odd);
+  const saved = await lab.backUp();
+  expect(saved.said).toContain(`The logs of ${lab.odd} have a gap`);
+  expect(saved.member).not.toBe(lab.odd);
+});
+
 test('a leader that lacks znodes', async () => {
   const lab = await truthLab('3.8', 100);
   // Of members with the same zxid, the higher server id wins.
