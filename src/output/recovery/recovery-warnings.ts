@@ -83,7 +83,7 @@ const stepBackSentences = [
 
 function sessionWords(recovery: Recovery): string {
   if (recovery.sessions?.kind === 'end')
-    return 'All sessions end before any server starts, and their ephemeral znodes are deleted. Each client learns that its session has expired when it connects again, and has then lost its locks.';
+    return 'All sessions end before any server starts, and their ephemeral znodes and locks are deleted. A client learns of that only when it connects again.';
   const kept = 'The sessions in the data live on, with their ephemeral znodes. Later ones have expired.';
   return givesUpWrites(recovery)
     ? `${kept} Nothing tells a running client that the tree has gone back, so two can hold one lock. Stop all clients before the recovery.`

@@ -3,7 +3,7 @@
 import type { MemberChecks, MemberFinding } from '../../engine/contract/member-checks.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
-import { compareCounts, compareData, type DataPorts } from '../examine/same-data.js';
+import { compareCounts, compareData, type DataPorts, maxCountAttempts } from '../examine/same-data.js';
 
 export interface Agreement {
   /** Whether the members' counts of wrong digests were compared. */
@@ -40,11 +40,9 @@ export async function agreeingMembers(
   const counted =
     first.dataCompared === 'node-counts'
       ? first
-      : await compareCounts(
-          ports,
-          serving,
-          hasDigests && first.findings.length === 0 ? undefined : patientAttempts,
-        );
+      : await compareCounts(ports, serving, {
+          attempts: hasDigests && first.findings.length === 0 ? maxCountAttempts : patientAttempts,
+        });
   const findings = [...(hasDigests ? first.findings : []), ...counted.findings];
   const differing = addresses.flatMap(
     (address) => findings.find(({ host, effect }) => host === address && effect === 'other-data') ?? [],

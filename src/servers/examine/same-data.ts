@@ -40,7 +40,7 @@ interface Comparison extends Pick<MemberChecks, 'dataCompared' | 'findings'> {
 /** `trackDigests` needs four samples for a verdict. A follower can be a transaction behind in some of them. */
 const maxRounds = 10;
 /** While clients write, or another check opens sessions, the counts need many samples. */
-const maxCountAttempts = 20;
+export const maxCountAttempts = 20;
 
 /** `first`: what the members have just reported. `withoutDigests`: members with `digest.enabled=false`. */
 export async function compareData(
@@ -135,12 +135,16 @@ function digestFindings(
   );
 }
 
-/** `srvr` reads the zxid and the count one after the other. So they count at once only if two samples are equal. */
+/**
+ * `srvr` reads the zxid and the count one after the other. So they count only if two samples are equal. `amidWrites`: so many
+ * samples may also decide by their pattern. That is only for a choice among members, where a wrong verdict stops no run.
+ */
 export async function compareCounts(
   { askSrvr, hasConfigNode }: DataPorts,
   serving: readonly ServiceObservation[],
-  maxAttempts: number = maxCountAttempts,
+  amidWrites?: { readonly attempts: number },
 ): Promise<Comparison> {
+  const maxAttempts = amidWrites?.attempts ?? maxCountAttempts;
   const rounds: (readonly ServiceObservation[])[] = [];
   const sample = async (): Promise<readonly ServiceObservation[]> => {
     const round = await Promise.all(
@@ -166,7 +170,7 @@ export async function compareCounts(
         ? { isDecided: true, findings: countFindings(without(leftovers, now)) }
         : movingCounts(rounds.map((round) => without(leftovers, round)));
     // Each judgement goes through all samples.
-    if (isStill || attempt < maxCountAttempts || attempt % 10 === 9) moving = judge();
+    if (isStill || (amidWrites && (attempt < maxCountAttempts || attempt % 10 === 9))) moving = judge();
     if (moving.findings.length > 0 && leftovers === undefined) {
       leftovers = await withLeftovers(serving, hasConfigNode);
       moving = judge();
