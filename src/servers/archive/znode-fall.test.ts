@@ -69,3 +69,9 @@ test.for<[string, number, readonly string[]]>([
 ])('%s is no large fall', ([, znodes, steps]) => {
   expect(fallOf(znodes, steps)).toBeNull();
 });
+
+test('the test writes of a run are no fall, and do not move the beginning of one', () => {
+  const ofRun = ['create', 'delete'].flatMap((what) => many(`${what} /own/writes/20270103-091008-0dfd`, 300));
+  expect(fallOf(5, ofRun)).toBeNull();
+  expect(fallOf(5, [...many('create /app', 150), ...ofRun, ...many('delete /app', 150)])).toEqual([155, 751]);
+});

@@ -174,6 +174,9 @@ export class ZnodeHistory {
   }
 }
 
+/** A run writes below `OWN_NODE/writes/RUN`, and deletes all that at its end. An archive does not tell its `OWN_NODE`. */
+const ofWriteProbe = /\/writes\/\d{8}-\d{6}-[\da-f]{4}(?:\/|$)/;
+
 /** Before 3.6, the end of a session does not list its znodes. So this follows the ephemeral znodes that one log creates. */
 class Ephemerals {
   readonly #owners = new Map<string, bigint>();
@@ -191,6 +194,7 @@ class Ephemerals {
     let change = 0;
     for (const operation of operationsIn(content)) {
       const { kind, path } = operation;
+      if (ofWriteProbe.test(path)) continue;
       change += Number(kind === 'create') - Number(kind === 'delete');
       const owner = kind === 'delete' ? this.#owners.get(path) : undefined;
       if (owner !== undefined) {

@@ -97,6 +97,7 @@ test.each([
     tree,
     server(version),
     heap === null ? null : { bytes: heap * megabytes, regionBytes },
+    false,
   );
   expect(problems.map(({ kind }) => kind)).toEqual(kinds);
 });
@@ -105,4 +106,14 @@ test('the Java that tells the heap gets no option that takes memory, and no text
   const wanted = ['-Xmx2G', '-XX:MaxRAMPercentage=75.0', '-XX:+UseG1GC'];
   const others = ['-Xms2g', '-XX:+AlwaysPreTouch', '-XX:OnError=reboot', '-Xmx1g;id', '-Dpassword=x'];
   expect(heapOptions([...wanted, ...others])).toEqual(wanted);
+});
+
+test('while a quorum serves, a heap without room to work is refused', () => {
+  const use = { bytes: 100 * megabytes, regionBytes: 0 };
+  const tree = { ...plain, heap: { withCopies: use, withoutCopies: use } };
+  const kindsWith = (heap: number) =>
+    heapProblems(tree, server('3.8.0'), { bytes: heap * megabytes, regionBytes: null }, true).map(
+      ({ kind }) => kind,
+    );
+  expect([kindsWith(120), kindsWith(150)]).toEqual([['fault'], ['hint']]);
 });

@@ -148,7 +148,7 @@ function unknownToVersion(
   ]).find(({ since }) => compareVersions(version, since) < 0);
 }
 
-/** What a server without data keeps in its heap. With it, real servers of 3.8.0 have started with 1.0 to 1.2 times the sum. */
+/** What a server without data keeps in its heap. */
 const emptyServerBytes = 6 * 1024 ** 2;
 
 /** The least heap with which a server can load the tree. `regionBytes`: see {@link ServerHeap}. */
@@ -166,22 +166,26 @@ export function needsHeap({ heap }: Tree): boolean {
   return heap.withCopies.bytes > emptyServerBytes / 2;
 }
 
-/** A fault only where the server is sure to fail. `heap`: null if it is not known. */
+/** Real servers have failed with up to this multiple of the least heap, and a server needs room for its clients too. */
+const doubtfulFactor = 1.3;
+
+/** `heap`: null if it is not known. `isServing`: a quorum serves, so a doubt is enough for a fault. */
 export function heapProblems(
   tree: Tree,
   { address, version, options }: LoadSettings,
   heap: ServerHeap | null,
+  isServing: boolean,
 ): readonly HostProblem[] {
   const least = leastHeapBytes(tree, version, heap?.regionBytes ?? null);
   const option = `-Xmx${Math.ceil((3 * least) / 1024 ** 2 / 64) * 64}m`;
-  const need = `the data need at least ${bytesWords(least)} of heap`;
+  const need = `the data need at least ${bytesWords(least)} of heap and room to work`;
   if (heap === null) {
     const why = options.kind === 'known' ? 'its Java has not told' : 'only a running server shows';
     return 2 * least <= usualHeapBytes
       ? []
       : [hostHint(address, `has a heap whose size ${why}`, `${need}, and ${option} is safe`)];
   }
-  if (heap.bytes < least)
+  if (heap.bytes < (isServing ? doubtfulFactor : 1) * least)
     return [
       hostFault(address, `${need}, and its server has ${bytesWords(heap.bytes)}`, optionRemedy(option)),
     ];

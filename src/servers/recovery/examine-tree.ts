@@ -76,7 +76,9 @@ export async function examineTree(hosts: ReadingHosts, subject: TreeSubject): Pr
   const ofServers = await Promise.all(
     servers.map(async ({ host, load }) => [
       ...loadProblems({ tree, longestBytes: content.longestBytes }, load),
-      ...(needsHeap(tree) ? heapProblems(tree, load, await readHeap(hosts, host, load)) : []),
+      ...(needsHeap(tree)
+        ? heapProblems(tree, load, await readHeap(hosts, host, load), leaders.length > 0)
+        : []),
     ]),
   );
   const ofLogin = await loginProblems(hosts, tree, loads, leaders.length > 0);
