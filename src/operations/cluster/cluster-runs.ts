@@ -33,6 +33,8 @@ export async function* runsOfCluster(
 ): AsyncGenerator<RunWithState> {
   // The servers of the cluster at the time of the run. Before zk4 replaced zk1, they included zk1.
   let servers = cluster.members.map(cluster.placeOf);
+  // Without a port, the runs of all ensembles on these hosts fit. The newest of them must not hide the others.
+  const anyPort = servers.some(({ clientPort }) => clientPort === null) ? { clientPort: null } : {};
   for (const name of (among ?? (await listRuns(home))).toReversed()) {
     const folder = runFolder(home, name);
     const state = await readableRun(folder);
@@ -44,7 +46,8 @@ export async function* runsOfCluster(
     const ensembles = ensemblesOf(state, hasSameFile).map(placesOf);
     if (!ensembles.some((ensemble) => isOneEnsemble(ensemble, servers))) continue;
     yield { folder, state };
-    if (state.status === 'finished') servers = placesOf(state.plan.from);
+    if (state.status === 'finished')
+      servers = placesOf(state.plan.from).map((place) => ({ ...place, ...anyPort }));
   }
 }
 
