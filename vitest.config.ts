@@ -15,7 +15,12 @@ const alone = [
 const mocking = 'test/model/conformance/mutants.test.ts';
 
 const common = {
-  setupFiles: ['src/platforms/registry.ts', 'test/support/property-seed.ts', 'test/support/limited-path.ts'],
+  setupFiles: [
+    'src/platforms/registry.ts',
+    'test/support/property-seed.ts',
+    'test/support/limited-path.ts',
+    'test/support/prompt-failures.ts',
+  ],
   tags: [
     { name: 'long', description: '`.ci/run` leaves it to `npm run test:all`.' },
     {

@@ -1,6 +1,6 @@
 // The table at the end of `npm run test:withstand`.
 
-/** @typedef {import('./test-reporter.mjs').Tally} Tally */
+/** @typedef {import('./test-results.mjs').Tally} Tally */
 /** @typedef {{ status: string, tally?: Tally | undefined }} Result */
 
 /** A test that has failed has at least one failure. @param {Result} result @returns {Tally | []} */
@@ -10,7 +10,7 @@ function tallyOf({ status, tally }) {
   return { row, tries, failures: Math.max(1, failures), lostWrites };
 }
 
-/** Adds up what the tests have counted (`judge` in test/support/withstand/campaign.ts). @param {readonly import('./test-reporter.mjs').FileResult[]} files */
+/** Adds up what the tests have counted (`judge` in test/support/withstand/campaign.ts). @param {readonly import('./test-results.mjs').FileResult[]} files */
 export function campaignTable(files) {
   const tallies = files.flatMap(({ tests }) => tests.flatMap(tallyOf));
   const rows = [...new Set(tallies.map(({ row }) => row))].sort().map((row) => {

@@ -11,12 +11,13 @@ const daemonsMs = 4000;
 export const endingMs = guardsMs + daemonsMs + 1000;
 
 /**
- * The processes in our session go first. The guards of the labs have sessions of their own: they notice that, and remove their
+ * The processes in the session of the suite go first. The guards of the labs have sessions of their own: they notice that, and remove their
  * labs. The daemon of a lab of local servers ends them at SIGTERM.
  *
  * @param {string} variable `NAME=VALUE`, which only that Vitest and its descendants have
+ * @param {string} session that of the suite which has started them
  */
-export async function endProcesses(variable) {
+export async function endProcesses(variable, session = sessionOf('self')) {
   const marked = () =>
     readdirSync('/proc').filter((pid) => read(pid, 'environ').split('\0').includes(variable));
   /** @param {number} limitMs */
@@ -24,7 +25,7 @@ export async function endProcesses(variable) {
     const untilMs = performance.now() + limitMs;
     while (marked().length > 0 && performance.now() < untilMs) await sleep(100);
   };
-  const own = marked().filter((pid) => sessionOf(pid) === sessionOf('self'));
+  const own = marked().filter((pid) => sessionOf(pid) === session);
   // Otherwise a test could see the end of its server, and report a failure.
   signal(own, 'SIGSTOP');
   signal(own, 'SIGKILL');
@@ -35,8 +36,8 @@ export async function endProcesses(variable) {
 }
 
 /** @param {string} pid */
-function sessionOf(pid) {
-  return read(pid, 'stat').split(') ').at(-1)?.split(' ')[3];
+export function sessionOf(pid) {
+  return read(pid, 'stat').split(') ').at(-1)?.split(' ')[3] ?? '';
 }
 
 /** Empty for a process that has ended, or that belongs to somebody else. @param {string} pid @param {string} file */

@@ -8,9 +8,10 @@ import { dirname, join, relative } from 'node:path';
 import process from 'node:process';
 import { root } from './checkout.mjs';
 import { endProcesses } from './end-processes.mjs';
-import { readResults } from './test-reporter.mjs';
+import { stoppedStatus } from './test-reporter.mjs';
+import { readResults } from './test-results.mjs';
 
-/** @typedef {{ status: number | 'time-over', files: readonly import('./test-reporter.mjs').FileResult[] }} VitestRun */
+/** @typedef {{ status: number | 'time-over', files: readonly import('./test-results.mjs').FileResult[] }} VitestRun */
 
 const vitest = join(root, 'node_modules', '.bin', 'vitest');
 
@@ -24,22 +25,33 @@ export function newResults(name) {
 
 /**
  * @param {readonly string[]} args
- * @param {string} results a file that does not exist yet
- * @param {import('node:child_process').SpawnOptions & { timeOver?: Promise<unknown> }} options
+ * @param {string} results the file to which the reporter adds its lines
+ * @param {import('node:child_process').SpawnOptions & { timeOver?: Promise<unknown>, limits?: import('./test-reporter.mjs').Limits }} options
  * @returns {Promise<VitestRun>}
  */
-export async function runVitest(args, results, { timeOver, env = process.env, ...options } = {}) {
+export async function runVitest(
+  args,
+  results,
+  { timeOver, limits = {}, env = process.env, ...options } = {},
+) {
   const id = randomUUID();
   const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'test-reporter.mjs')}`];
   const child = spawn(vitest, ['run', '--allowOnly=false', ...reporters, ...args], {
     cwd: root,
     stdio: ['ignore', 1, 2],
     ...options,
-    env: { ...env, SUCCESSION_TEST_RESULTS: results, SUCCESSION_TEST_RUN: id },
+    env: {
+      ...env,
+      SUCCESSION_TEST_RESULTS: results,
+      SUCCESSION_TEST_RUN: id,
+      SUCCESSION_TEST_LIMITS: JSON.stringify({ ...limits, suitePid: process.pid }),
+    },
   });
   await Promise.race([once(child, 'exit'), ...(timeOver === undefined ? [] : [timeOver])]);
-  const status = child.exitCode ?? (child.signalCode === null ? 'time-over' : 1);
-  if (status === 'time-over') await endProcesses(`SUCCESSION_TEST_RUN=${id}`);
+  const exit = child.exitCode ?? child.signalCode;
+  const status = exit === null || exit === stoppedStatus ? 'time-over' : (child.exitCode ?? 1);
+  // With any other status, Vitest has not waited for its tests.
+  if (exit !== 0 && exit !== 1) await endProcesses(`SUCCESSION_TEST_RUN=${id}`);
   return { status, files: readResults(results) };
 }
 
@@ -65,4 +77,9 @@ export function testFiles(filters = []) {
 /** The tag that all tests of this file have, or ''. @param {string} file */
 export function moduleTagOf(file) {
   return /^\/\/ @module-tag (\w+)$/m.exec(readFileSync(join(root, file), 'utf8'))?.[1] ?? '';
+}
+
+/** Prints a line of progress. @param {string} message */
+export function sayWithTime(message) {
+  process.stderr.write(`test: ${message} (${Math.round(performance.now() / 1000)} s)\n`);
 }

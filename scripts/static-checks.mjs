@@ -25,25 +25,24 @@ export const furtherChecks = [
   ['unused code', ['knip', '--no-progress']],
   ['exported names', ['node', 'scripts/check-exports.mjs']],
 ];
+export const allChecks = [types, lint, ...furtherChecks];
 
-/** Runs one after the other, and prints their outputs. Returns the names of the failed ones. @param {readonly Check[]} list */
+/** Runs one after the other. Returns the names of the failed ones. @param {readonly Check[]} list */
 export async function runChecks(list) {
   const failed = [];
-  for (const [name, command] of list) {
-    const { isFailed, output } = await runCheck(command);
-    if (output !== '') process.stderr.write(`--- ${name}\n${output}`);
-    if (isFailed) failed.push(name);
-  }
+  for (const check of list) if ((await runCheck(check)).isFailed) failed.push(check[0]);
   return failed;
 }
 
-/** @param {readonly string[]} command @returns {Promise<{ isFailed: boolean, output: string }>} */
-function runCheck([program = '', ...args]) {
+/** Also prints the output. @param {Check} check @returns {Promise<{ isFailed: boolean, output: string }>} */
+export function runCheck([name, [program = '', ...args]]) {
   const ofNpm = join(root, 'node_modules', '.bin', program);
   const path = program === 'node' ? process.execPath : existsSync(ofNpm) ? ofNpm : program;
   return new Promise((resolve) => {
-    execFile(path, args, { cwd: root, maxBuffer: Infinity }, (error, stdout, stderr) =>
-      resolve({ isFailed: error !== null, output: stdout + stderr }),
-    );
+    execFile(path, args, { cwd: root, maxBuffer: Infinity }, (error, stdout, stderr) => {
+      const output = stdout + stderr;
+      if (output !== '') process.stderr.write(`--- ${name}\n${output}`);
+      resolve({ isFailed: error !== null, output });
+    });
   });
 }

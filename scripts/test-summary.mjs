@@ -1,7 +1,7 @@
 // The end of the output of a suite. The failures come last, because a log of CI is read from its end.
 
-/** @typedef {import('./test-reporter.mjs').FileResult} FileResult */
-/** @typedef {import('./test-reporter.mjs').TestResult} TestResult */
+/** @typedef {import('./test-results.mjs').FileResult} FileResult */
+/** @typedef {import('./test-results.mjs').TestResult} TestResult */
 
 /**
  * @typedef {object} Suite
@@ -63,7 +63,7 @@ function unprintedDetails({ status, files }) {
 }
 
 /** Vitest can fail outside of all files. @param {import('./run-vitest.mjs').VitestRun} run */
-function failureOfVitest({ status, files }) {
+export function failureOfVitest({ status, files }) {
   if (status === 'time-over') return [];
   if (files.length === 0) return ['Vitest has run no test: see above'];
   const isExplained = testsIn(files, (test) => test.status === 'failed').length > 0;

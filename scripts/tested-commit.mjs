@@ -1,58 +1,37 @@
-// Whether the result of `npm run test:all` is that of a commit, and which commits have passed.
+// Whether the files of the checkout are those of one commit, and stay so.
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, lstatSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { createHash } from 'node:crypto';
+import { existsSync, lstatSync } from 'node:fs';
+import { join } from 'node:path';
 import { root } from './checkout.mjs';
 
-/** @typedef {{ commit: string, uncommitted: readonly string[], lastWriteMs: number }} TreeState */
+/** A sentence, or null if the files are those of the present commit. @param {string} folder */
+export function whyNoCommit(folder = root) {
+  if (!existsSync(join(folder, '.git'))) return 'This folder is no git clone, so it has no commit.';
+  const [line] = git(folder, 'status', '--porcelain', '-z', '--untracked-files=normal');
+  return line === undefined ? null : `${line.slice(3)} is not committed.`;
+}
 
-/** `lastWriteMs` also shows an edit that was taken back. @param {string} folder @returns {TreeState} */
-export function treeState(folder = root) {
-  /** @param {readonly string[]} args */
-  const git = (...args) =>
-    execFileSync('git', args, { cwd: folder, encoding: 'utf8', maxBuffer: Infinity })
-      .split(/[\n\0]/)
-      .filter((line) => line !== '');
-  const writes = git('ls-files', '-z').map(
-    (file) => lstatSync(join(folder, file), { throwIfNoEntry: false })?.mtimeMs ?? 0,
+/** The paths of the present commit, each with its mode and the hash of its content. @param {string} folder */
+export function committedFiles(folder = root) {
+  return new Map(
+    git(folder, 'ls-tree', '-r', '-z', 'HEAD').map((line) => {
+      const tab = line.indexOf('\t');
+      return [line.slice(tab + 1), line.slice(0, tab)];
+    }),
   );
-  return {
-    commit: git('rev-parse', 'HEAD').join(''),
-    uncommitted: git('status', '--porcelain', '--untracked-files=normal').map((line) => line.slice(3)),
-    lastWriteMs: Math.max(...writes),
-  };
 }
 
-/** A sentence, or null if the files were those of one commit all the time. @param {TreeState} before @param {TreeState} after */
-export function doubtAboutCommit(before, after) {
-  const [file] = [...before.uncommitted, ...after.uncommitted];
-  if (file !== undefined) return `This is no result of a commit: ${file} is not committed.`;
-  return before.commit === after.commit && before.lastWriteMs === after.lastWriteMs
-    ? null
-    : 'This is no result of a commit: the files have changed during the tests.';
+/** Changes with each write to one of the files, also with an edit that is taken back. @param {readonly string[]} paths @param {string} folder */
+export function writeStamp(paths, folder = root) {
+  const times = paths.map((path) => lstatSync(join(folder, path), { throwIfNoEntry: false })?.mtimeMs);
+  return createHash('sha256').update(times.join()).digest('hex');
 }
 
-/**
- * Keeps the summary of a pass, for `npm run release`. A later failure on the same commit takes the pass back.
- *
- * @param {string} commit
- * @param {{ text: string, hasFailed: boolean }} summary
- * @param {string} folder
- */
-export function recordResult(commit, { text, hasFailed }, folder = root) {
-  const file = passFile(commit, folder);
-  mkdirSync(dirname(file), { recursive: true });
-  if (hasFailed) rmSync(file, { force: true });
-  else writeFileSync(file, text);
-}
-
-/** @param {string} commit */
-export function hasPassed(commit) {
-  return existsSync(passFile(commit, root));
-}
-
-/** @param {string} commit @param {string} folder */
-function passFile(commit, folder) {
-  return join(folder, '.test-results', `passed-${commit}.txt`);
+/** @param {string} cwd @param {readonly string[]} args */
+function git(cwd, ...args) {
+  return execFileSync('git', args, { cwd, encoding: 'utf8', maxBuffer: Infinity })
+    .split('\0')
+    .filter((line) => line !== '');
 }

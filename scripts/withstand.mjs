@@ -1,4 +1,4 @@
-// `npm run test:withstand`: one file after the other, in a random order and each with a new seed, until the time is over.
+// `npm run test:withstand`: one file after the other, each with a new seed, until the time is over.
 
 import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -12,9 +12,11 @@ import { endingMs } from './end-processes.mjs';
 import { interruption, newResults, runVitest, testFiles } from './run-vitest.mjs';
 import { setUp } from './setup.mjs';
 import { section, summaryOf } from './test-summary.mjs';
+import { longestWaiting, readTurns, recordTurn } from './withstand-turns.mjs';
 
 const usage = `Usage: npm run test:withstand [-- [--minutes N] PATH...]
 Sweeps, faults, mutated inputs and property tests, with new seeds. Tests on real hosts need root.
+It begins with the files that have waited longest in this checkout.
   --minutes N   end after N minutes, from 1 to 10000; default: 60
   PATH          only the files whose paths contain this text, such as faults/hosts or kubernetes
 `;
@@ -31,30 +33,32 @@ const timeOver = Promise.race([
   sleep(Math.max(0, deadlineMs - performance.now()), null, { ref: false }),
   interruption(),
 ]);
+const turnsFile = join(root, '.test-results', 'withstand-turns.txt');
 const runs = [];
-/** @type {string[]} */
-const waiting = [];
 while (performance.now() < deadlineMs && process.exitCode === undefined) {
-  if (waiting.length === 0) waiting.push(...files);
-  const [file = ''] = waiting.splice(randomInt(waiting.length), 1);
+  const file = longestWaiting(files, readTurns(turnsFile));
   const seed = String(randomInt(2, 1e6));
   const command = `SUCCESSION_SWEEP=${seed} npx vitest run ${file}`;
   process.stderr.write(`test: ${command}\n`);
   const env = { ...process.env, SUCCESSION_SWEEP: seed };
-  runs.push({
-    ...(await runVitest([file], newResults(`withstand/${seed}`), { env, timeOver })),
-    file,
-    command,
-  });
+  const run = await runVitest([file], newResults(`withstand/${seed}`), { env, timeOver });
+  const hasEnded = run.status !== 'time-over';
+  if (process.exitCode === undefined) recordTurn(turnsFile, { file, hasEnded, wasFirst: runs.length === 0 });
+  runs.push({ ...run, file, command });
 }
 
 const ended = new Set(runs.flatMap(({ status, file }) => (status === 'time-over' ? [] : [file])));
+const turns = readTurns(turnsFile);
 const notes = [
   ...section(
     'Seeds:',
     runs.map((run) => `${run.command}${remarkOn(run)}`),
   ),
-  `${ended.size} of ${files.length} files have run to their end.`,
+  `${ended.size} of ${files.length} files have run to their end. ${files.filter((file) => !turns.has(file)).length} have had no turn in this checkout yet.`,
+  ...section(
+    'These files were longer than a whole call. Name each one, with more --minutes:',
+    files.filter((file) => turns.get(file)?.hasEnded === false),
+  ),
 ];
 const { text, hasFailed } = summaryOf(runs, {
   leftOut: [],

@@ -16,9 +16,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { runVitest, testFiles } from '../../scripts/run-vitest.mjs';
-import { readResults } from '../../scripts/test-reporter.mjs';
+import { readResults } from '../../scripts/test-results.mjs';
 import { summaryOf } from '../../scripts/test-summary.mjs';
-import { doubtAboutCommit, treeState } from '../../scripts/tested-commit.mjs';
+import { whyNoCommit, writeStamp } from '../../scripts/tested-commit.mjs';
 import { processesOf } from '../support/zookeeper/temporary-lab.js';
 import { long } from '../support/all-cases.js';
 
@@ -124,6 +124,20 @@ test('a test that is reported after the end of its file counts once', () => {
   expect(readResults(join(folder, 'order'))).toEqual([file]);
 });
 
+test('an uncaught error fails its file, whether it comes before or after the end of the file', () => {
+  const end = { name: 'a.test.ts', hasEnded: true, seconds: 1, tests: [{ name: 'a', status: 'passed' }] };
+  const error = { ...end, hasEnded: false, tests: [{ name: 'outside', status: 'failed' }] };
+  for (const lines of [
+    [end, error],
+    [error, end],
+  ]) {
+    writeFileSync(join(folder, 'uncaught-order'), lines.map((line) => JSON.stringify(line)).join('\n'));
+    expect(readResults(join(folder, 'uncaught-order'))).toEqual([
+      { ...end, tests: [...end.tests, ...error.tests] },
+    ]);
+  }
+});
+
 test('when the time is over, a found fault counts, guards do their work, and no process remains', async () => {
   const timeOver = vi.waitUntil(() => readResults(join(folder, 'late')).length > 0, 50_000);
   const run = await vitest('late', ['endless'], { timeOver });
@@ -157,14 +171,15 @@ test('only unchanged files of one commit give a result of that commit', () => {
   mkdirSync(cwd);
   const after = (command: string) => {
     execFileSync('sh', ['-ec', command], { cwd, stdio: 'pipe' });
-    return treeState(cwd);
+    return { reason: whyNoCommit(cwd), stamp: writeStamp(['code'], cwd) };
   };
-  const commit =
-    'git -c user.name=test -c user.email=test@example.com commit --allow-empty --no-gpg-sign -m test';
-  const first = after(`git init; echo 1 >code; touch -d 2020-01-01 code; git add code; ${commit}`);
-  expect(doubtAboutCommit(first, after(':'))).toBeNull();
-  expect(doubtAboutCommit(after('touch new'), after('rm new'))).toContain('new is not committed');
-  expect(doubtAboutCommit(first, after('echo 2 >code'))).toContain('code is not committed');
-  expect(doubtAboutCommit(first, after('echo 1 >code'))).toContain('have changed');
-  expect(doubtAboutCommit(after(':'), after(commit))).toContain('have changed');
+  const commit = 'git -c user.name=test -c user.email=test@example.com commit --no-gpg-sign -m test';
+  expect(after(':').reason).toContain('no git clone');
+  const { stamp } = after(`git init; echo 1 >code; touch -d 2020-01-01 code; git add code; ${commit}`);
+  expect(after(':')).toEqual({ reason: null, stamp });
+  expect(after('touch new').reason).toContain('new is not committed');
+  expect(after('rm new; echo 2 >code').reason).toContain('code is not committed');
+  const takenBack = after('echo 1 >code');
+  expect(takenBack.reason).toBeNull();
+  expect(takenBack.stamp).not.toBe(stamp);
 });

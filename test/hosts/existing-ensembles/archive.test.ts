@@ -1,4 +1,4 @@
-// The archive of `npm run release` on a bastion without Node, git or a route to a registry.
+// The archive of `npm run archive` on a bastion without Node, git or a route to a registry.
 // @module-tag long
 
 import { execFileSync } from 'node:child_process';
@@ -6,10 +6,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { recordResult } from '../../../scripts/tested-commit.mjs';
 import { version } from '../../../src/operations/version.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { copyCheckout, git } from '../../support/checkout-copy.js';
+import { copyCheckout } from '../../support/checkout-copy.js';
 import { bareHosts } from '../../support/dcos-lab/hosts-lab.js';
 import { jarsOf, startEnsemble } from '../../support/existing-ensembles/ensemble.js';
 import { secure } from '../../support/existing-ensembles/security.js';
@@ -28,9 +27,7 @@ test.skipIf(whyNoHosts() !== null)('the archive runs init, status, a replacement
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const clone = join(folder, 'clone');
   const commit = copyCheckout(clone);
-  // This test is a part of `test:all`, so it can't wait for a real pass.
-  recordResult(git(clone, 'rev-parse', 'HEAD'), { text: '', hasFailed: false }, clone);
-  execFileSync('npm', ['run', 'release'], {
+  execFileSync('npm', ['run', 'archive'], {
     cwd: clone,
     env: userEnvironment(folder),
     stdio: 'pipe',

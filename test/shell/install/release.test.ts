@@ -1,25 +1,24 @@
-// What `npm run release` refuses. test/hosts/existing-ensembles/archive.test.ts uses what it builds.
+// What `npm run archive` and `npm run release` refuse. test/hosts/existing-ensembles/archive.test.ts uses what they build, and
+// test/shell/test-all.test.ts shows which results of tests allow a release.
 
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { nodeLicense, whyNotPortable } from '../../../scripts/shipped-node.mjs';
-import { recordResult } from '../../../scripts/tested-commit.mjs';
+import { endOfLifeWarning, nodeLicense, whyNotPortable } from '../../../scripts/shipped-node.mjs';
 import { version } from '../../../src/operations/version.js';
-import { commitAll, copyCheckout, git } from '../../support/checkout-copy.js';
+import { copyCheckout } from '../../support/checkout-copy.js';
 
 const page = (path: string) => readFileSync(join(import.meta.dirname, '../../..', path), 'utf8');
 
-test('only a commit whose last `test:all` has passed is released', () => {
+test('only a commit is built, and only one with a pass of `test:all` is released', () => {
   const clone = mkdtempSync(join(tmpdir(), 'succession-release-'));
   onTestFinished(() => rmSync(clone, { recursive: true }));
   copyCheckout(clone);
-  const record = (hasFailed: boolean) =>
-    recordResult(git(clone, 'rev-parse', 'HEAD'), { text: '', hasFailed }, clone);
-  const expectRefusal = (reason: string) => {
-    const end = spawnSync(process.execPath, ['scripts/release.mjs'], {
+  mkdirSync(join(clone, 'tools/kubernetes-lab'), { recursive: true });
+  const expectRefusal = (script: string, reason: string) => {
+    const end = spawnSync(process.execPath, [`scripts/${script}.mjs`], {
       cwd: clone,
       encoding: 'utf8',
       timeout: 30_000,
@@ -28,15 +27,22 @@ test('only a commit whose last `test:all` has passed is released', () => {
     expect(end.status).toBe(1);
     expect(existsSync(join(clone, 'release'))).toBe(false);
   };
-  expectRefusal('has not passed');
-  record(false);
+  expectRefusal('release', 'has not passed');
   appendFileSync(join(clone, 'README.md'), '\n');
-  expectRefusal('README.md is not committed');
-  commitAll(clone);
-  expectRefusal('has not passed');
-  record(false);
-  record(true);
-  expectRefusal('has not passed');
+  expectRefusal('release', 'README.md is not committed');
+  expectRefusal('archive', 'README.md is not committed');
+});
+
+test.each([
+  ['20.20.2', '2026-04-30', '2026-05-01'],
+  ['21.7.3', '2024-06-01', '2024-06-02'],
+  ['24.24.0', '2028-04-30', '2028-05-01'],
+  ['25.0.0', '2026-06-01', '2026-06-02'],
+  ['26.1.0', '2029-04-30', '2029-05-01'],
+  ['27.0.0', '2030-04-30', '2030-05-01'],
+])('Node %s gets a warning after %s', (node, lastDay, nextDay) => {
+  expect(endOfLifeWarning(node, new Date(lastDay))).toBeNull();
+  expect(endOfLifeWarning(node, new Date(nextDay))).toContain(lastDay);
 });
 
 /** In the form of `ldd -v`. */
