@@ -54,9 +54,6 @@ export type ApplyOptions = z.input<typeof requestSchema>;
 /** `Planned`: no run has started, because of `dryRun` or because the plan has no stages. */
 export type ApplyOutcome = RunOutcome | Planned | Declined | Failed;
 
-/** A check of the hosts counts for this long. If the operator reads the plan longer, the run repeats it. */
-const hostCheckValidMs = 10_000;
-
 /**
  * Plans a change or proves the given plan, asks `operator.confirm`, and runs the plan under the cluster's
  * lock. After a finished run, the cluster file has the new members.
@@ -67,7 +64,7 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
     const soakMs = chosenSoakMs(request.soak);
     const change = await reviewChange(context, request);
     if (change.kind !== 'ready') return { ...change, plan: withSoak(change.plan, soakMs) };
-    const { cluster, readyAtMs } = change;
+    const { cluster, hostCheck } = change;
     const review = { ...change.review, plan: withSoak(change.review.plan, soakMs) };
     if (!(await hasConsent(context, review))) return { kind: 'declined', review };
 
@@ -90,7 +87,7 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
         notify: request,
       },
       clusterFile: resolve(change.file),
-      areHostsReady: readyAtMs !== null && performance.now() - readyAtMs < hostCheckValidMs,
+      hostCheck,
       approvals: request.approve,
     });
     return concludeRun(context, folder, end);

@@ -97,12 +97,14 @@ const monitorKeys = [
   'zk_peer_state',
 ] as const;
 
+const otherFigure = new RegExp(`^(?!(?:${monitorKeys.join('|')})\\t)zk_`);
+
 /**
  * Whether {@link parseMonitorAnswer} needs this line. The answer can have any length: ZooKeeper 3.6 and later report several
  * figures for every node directly below the root.
  */
 export function isMonitorLine(line: string): boolean {
-  return !line.startsWith('zk_') || monitorKeys.some((key) => line.startsWith(`${key}\t`));
+  return !otherFigure.test(line);
 }
 
 /** Parses the answer to `mntr`: one figure a line, with a tab between key and value. */

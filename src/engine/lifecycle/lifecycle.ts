@@ -31,7 +31,7 @@ import { Journal, type JournalOptions, writing } from '../journal/journal.js';
 import { type JournalFault, readJournal } from '../journal/read-journal.js';
 import { takeLock, pidSpace } from '../lock/living-holder.js';
 import type { KnownObserver } from '../contract/observer.js';
-import { preflight } from '../observe/preflight.js';
+import { type PassedCheck, preflight } from '../observe/preflight.js';
 import {
   type FolderMark,
   markOriginal,
@@ -101,8 +101,8 @@ export interface NewRun {
   /** The operator's cluster file, absolute. */
   readonly clusterFile: string;
   readonly plan: Plan;
-  /** The hosts were checked for this plan a moment ago, and can run it. */
-  readonly areHostsReady?: boolean;
+  /** The check that has found the hosts ready before the operator has seen the plan. */
+  readonly hostCheck?: PassedCheck | null;
   readonly settings: RunSettings;
   /** The observers of the ensemble, if it has any. */
   readonly observers?: readonly KnownObserver[];
@@ -125,15 +125,15 @@ export async function startRun(ports: RunPorts, request: NewRun): Promise<Lifecy
     const home = dirname(dirname(folder.path));
     if (before.kind === 'held' && !(await releaseEnded(ports, home, before.by)))
       return removeFolder(folder, { kind: 'locked', by: before.by });
-    const unexpected = await preflight(ports.platform, plan, ports.signal, request.areHostsReady, {
+    const found = await preflight(ports, plan, request.hostCheck, {
       say: ports.note,
       givenUpDisks: ports.options?.givenUpDisks,
     });
-    if (unexpected?.kind === 'refused') return removeFolder(folder, unexpected);
+    if (found.kind === 'refused') return removeFolder(folder, found);
     const { journal, log } = await openLog(ports, folder.journal, null);
     return withJournalClosed(journal, async () => {
       await log.append(runStartedEvent(ports, request));
-      if (unexpected) return stopBeforeLock(log, unexpected.failure);
+      if (found.kind !== 'passed') return stopBeforeLock(log, found.failure);
       const holder = holderOf(ports, folder.run);
       const taken = await takeLock(ports, holder, true);
       if (taken.kind === 'held') return removeFolder(folder, { kind: 'locked', by: taken.by });
@@ -145,8 +145,8 @@ export async function startRun(ports: RunPorts, request: NewRun): Promise<Lifecy
       await abandonUnbegun(ports, ports.runsOfCluster?.() ?? [], folder.run);
       const lock = heldLock(ports, holder, true, request.clusterFile);
       const run = { ...ports, log, lock };
-      const memory = emptyMemory();
-      const tasksEnd = await holdDuringFirstTasks(run, memory, () =>
+      const memory = { ...emptyMemory(), preflightCheck: found.check };
+      const tasksEnd = await holdDuringFirstTasks(run, { memory, snapshot: found.snapshot }, () =>
         doTasks(run, beforeRun, ports.runTasks?.beforeRun() ?? []),
       );
       if (tasksEnd.kind === 'failed') {
@@ -258,11 +258,11 @@ export async function resumeRun(ports: RunPorts, folder: RunFolder): Promise<Lif
 async function checkAgain(ports: RunPorts, folder: RunFolder, state: RunState): Promise<LifecycleEnd | null> {
   const holder = await ports.lock.holder(ports.signal);
   if (holder.kind === 'held' && holder.by.run !== state.run) return { kind: 'locked', by: holder.by };
-  const unexpected = await preflight(ports.platform, state.plan, ports.signal, false, {
+  const unexpected = await preflight(ports, state.plan, null, {
     say: ports.note,
     givenUpDisks: ports.options?.givenUpDisks,
   });
-  if (unexpected === null) return null;
+  if (unexpected.kind === 'passed') return null;
   if (unexpected.kind === 'refused')
     return { kind: 'refused', failure: await withWaysOn(ports, state, unexpected.failure) };
   const { journal, log } = await openLog(ports, folder.journal, state);

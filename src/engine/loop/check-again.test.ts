@@ -9,6 +9,7 @@ import type { ExamRequest } from '../contract/examination.js';
 import { type MemberFinding, memberFinding } from '../contract/member-checks.js';
 import type { HostUnknown } from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
+import type { Task } from '../contract/task.js';
 import type { GateProgress } from '../gate/wait-for-gate.js';
 import { startRun, resumeRun } from '../lifecycle/lifecycle.js';
 import { preflight } from '../observe/preflight.js';
@@ -34,11 +35,49 @@ test('no step of the next stage is taken, and the run resumes after the repair',
     kind: 'stopped',
     failure: { code: 'preflight', next: [`${added}: free space`] },
   });
-  expect(depths).toEqual(['deep', 'quick', 'quick']);
+  expect(depths).toEqual(['deep', 'quick']);
   expect(done(trial)).toHaveLength(first.steps.length);
   expect(await trial.resume()).toEqual({ kind: 'finished' });
   expectEnd(trial);
 });
+
+test.each([
+  ['the check before the plan is recent', { ageMs: 0 }, []],
+  ['the operator has read the plan for a while', { ageMs: 10_000 }, ['deep']],
+  ['the backup takes a while', { ageMs: 0, backupMs: 10_000 }, ['quick']],
+  ['a member has other data', { ageMs: 0, withOtherData: ['10.0.0.1'] }, ['quick']],
+] as const)(
+  'if %s, the members get these checks before the first stage: %j, %j',
+  async (_, given, expected) => {
+    const { ageMs, backupMs, withOtherData } = { backupMs: 0, withOtherData: [], ...given };
+    const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
+    const [ports, request] = trial.session();
+    const depths: string[] = [];
+    const examine: Platform['examine'] = async (asked) => {
+      if (asked.depth !== 'hosts') depths.push(asked.depth);
+      return examined(asked);
+    };
+    const backup: Task = {
+      id: 'backup',
+      kind: 'backup',
+      sentence: 'copy the data',
+      estimateMs: backupMs,
+      check: () => ports.sleep(backupMs, ports.signal).then(() => ({ kind: 'done', evidence: [] })),
+      perform: () => expect.fail('it is done'),
+    };
+    const runTasks = {
+      beforeRun: () => [backup],
+      beforeStage: () => [],
+      afterStage: () => [],
+      afterRun: () => [],
+    };
+    const end = await startRun(
+      { ...ports, runTasks, platform: { ...ports.platform, examine } },
+      { ...request, hostCheck: { atMs: ports.elapsedMs() - ageMs, withOtherData } },
+    );
+    expect([end.kind, depths]).toEqual(['finished', expected]);
+  },
+);
 
 /** A restart of three members. The last one leads. `defect` appears after the first step. */
 async function restartsWith(defect: (order: readonly string[]) => MemberFinding) {
@@ -146,7 +185,8 @@ test('a host that is silent during the first checks, and then returns, is checke
   const lost: HostUnknown[] = [{ kind: 'unknown', address: '10.0.0.1', obstacle: 'no-answer', reason: '' }];
   const observeHost: Platform['observeHost'] = async (host) =>
     lost.pop() ?? platform.observeHost(host, signal);
-  expect((await preflight({ ...platform, observeHost }, plan, signal))?.failure.message).toContain(
-    'epoch-files',
-  );
+  const ports = { platform: { ...platform, observeHost }, signal, elapsedMs: () => 0 };
+  expect(await preflight(ports, plan)).toMatchObject({
+    failure: { message: expect.stringContaining('epoch-files') },
+  });
 });

@@ -16,6 +16,7 @@ import { servingOf } from '../observe/cluster-snapshot.js';
 import { unreadForStep, type Reliance } from '../observe/evidence.js';
 import { correctionOf } from '../observe/failure-causes.js';
 import { defectFault, defectsAgainst, examineFor, reliedOnBy } from '../observe/member-problems.js';
+import { isRecentCheck } from '../observe/preflight.js';
 import { type Run, interruptionOf } from '../run/run.js';
 import type { Memory } from './memory.js';
 import type { ProvedRound, StageLoop } from './observe-and-prove.js';
@@ -29,7 +30,8 @@ export type MembersChecked =
  * No defect stops a rollback, or a stage that has already changed a member. A member can be down then, and to stop the
  * run would keep it down.
  */
-export async function checkMembersAgain(run: Run, stage: Stage): Promise<MembersChecked> {
+export async function checkMembersAgain(run: Run, stage: Stage, memory: Memory): Promise<MembersChecked> {
+  if (takePreflightCheck(run, memory)) return { kind: 'ready', withOtherData: [] };
   const { log, platform, signal } = run;
   let unreadSinceMs: number | undefined;
   const state = log.state();
@@ -64,6 +66,15 @@ export async function checkMembersAgain(run: Run, stage: Stage): Promise<Members
   const { faults } = readiness;
   if (faults.length === 0 || signal.aborted) return { kind: 'ready', withOtherData };
   return { kind: 'stopped', failure: notReady(faults, `members that are ready for stage ${stage.number}`) };
+}
+
+/** Whether the deep check before the run, which has all checks of a stage, is so recent that it counts for the first stage. */
+function takePreflightCheck({ log, elapsedMs }: Run, memory: Memory): boolean {
+  const check = memory.preflightCheck;
+  memory.preflightCheck = null;
+  // A person who is asked can change something before the answer.
+  if (log.state().approvalScope !== null) return false;
+  return isRecentCheck(check, elapsedMs()) && check.withOtherData.length === 0;
 }
 
 const readAgainAfterMs = 2000;

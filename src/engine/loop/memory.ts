@@ -6,6 +6,7 @@
 import type { StepAction } from '../journal/events.js';
 import type { Address } from '../../model/ensemble.js';
 import type { DigestTrack } from '../observe/digest-tracks.js';
+import type { PassedCheck } from '../observe/preflight.js';
 
 export interface Memory {
   /** The steps that should come next. If the proof finds another order, the run journals that. */
@@ -17,6 +18,8 @@ export interface Memory {
   stableEpoch: number | null;
   /** The last epoch in which a new member has started without that wait, which then runs while it copies (`overlap.ts`). */
   owedEpoch: number | null;
+  /** The deep check with which this process has begun the run, until the first stage has asked for it. */
+  preflightCheck: PassedCheck | null;
   /** The constant counts of wrong digests at the last gate, without the host of the step after it. */
   digests: Map<Address, DigestTrack>;
   /** When this process began its last step, by `elapsedMs`. */
@@ -38,6 +41,7 @@ export function emptyMemory(): Memory {
     expectedSteps: 'as planned',
     stableEpoch: null,
     owedEpoch: null,
+    preflightCheck: null,
     digests: new Map(),
     stepBegunMs: null,
     unread: null,

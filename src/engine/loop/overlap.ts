@@ -20,6 +20,7 @@ import type { Task, TaskReading } from '../contract/task.js';
 import { taskTraits } from '../contract/task-kinds.js';
 import { waitForStage } from '../gate/wait-for-stage.js';
 import { hasBegun } from '../journal/run-state.js';
+import type { ClusterSnapshot } from '../observe/cluster-snapshot.js';
 import { observeStage } from '../observe/observe-stage.js';
 import type { Run } from '../run/run.js';
 import { type TasksEnd, contextOf } from '../tasks/run-tasks.js';
@@ -83,11 +84,11 @@ export function prepareDuringFirstGate<T>(
 
 /**
  * Runs the first gate beside the tasks before a run, if its first step stops a member at once. If the tasks end first, the gate
- * gets one more hold to pass.
+ * gets one more hold to pass. `snapshot`: that of the preflight. It only tells this gate what to expect.
  */
 export function holdDuringFirstTasks(
   run: Run,
-  memory: Memory,
+  { memory, snapshot }: { readonly memory: Memory; readonly snapshot: ClusterSnapshot },
   runTasks: () => Promise<TasksEnd>,
 ): Promise<TasksEnd> {
   const state = run.log.state();
@@ -101,7 +102,7 @@ export function holdDuringFirstTasks(
     const onProgress: Run['onProgress'] = (progress) =>
       haveTasksEnded ? run.onProgress(progress) : undefined;
     const watch = async (): Promise<void> => {
-      memory.stableEpoch = await awaitStableEpoch({ ...run, signal, onProgress }, stage, true);
+      memory.stableEpoch = await awaitStableEpoch({ ...run, signal, onProgress }, stage, snapshot);
       abort();
     };
     const work = async (): Promise<TasksEnd> => {
@@ -117,13 +118,17 @@ export function holdDuringFirstTasks(
   });
 }
 
-/** The epoch in which the first gate of the stage has passed, if it has. */
-async function awaitStableEpoch(run: Run, stage: Stage, isBeforeProbe = false): Promise<number | null> {
-  const reading = await observeStage(run, stage);
+/** The epoch in which the first gate of the stage has passed, if it has. With `ofPreflight`, the write probe has not started yet. */
+async function awaitStableEpoch(
+  run: Run,
+  stage: Stage,
+  ofPreflight?: ClusterSnapshot,
+): Promise<number | null> {
+  const reading = await observeStage(run, stage, ofPreflight);
   if (reading.kind === 'refused') return null;
   const gate = await waitForStage(run, stage, reading.stageState, {
     holdMs: run.settings.holdMs,
-    isBeforeProbe,
+    isBeforeProbe: ofPreflight !== undefined,
   });
   return gate.kind === 'passed' ? gate.evidence.epoch : null;
 }

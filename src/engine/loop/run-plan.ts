@@ -147,7 +147,7 @@ async function prepareStage(run: Run, stage: Stage, memory: Memory): Promise<Pre
   }
   const tasks = run.runTasks?.beforeStage(stage) ?? [];
   return prepareDuringFirstGate(run, { stage, tasks, memory }, async (): Promise<Prepared> => {
-    const checked = await checkMembersAgain(run, stage);
+    const checked = await checkMembersAgain(run, stage, memory);
     if (checked.kind === 'stopped') return { kind: 'ended', end: checked };
     const ready = ignoringDataOf(run, checked.withOtherData);
     const end = await runTasks(ready, stage, { when: 'before-stage', stage: stage.number }, tasks);

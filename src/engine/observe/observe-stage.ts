@@ -31,6 +31,7 @@ import {
 } from '../journal/run-state.js';
 import { type ClusterSnapshot, takeSnapshot } from './cluster-snapshot.js';
 import { membersToFence, readWithIdleMembers } from './idle-members.js';
+import { asObserved } from './evidence.js';
 import { readReconfigureState } from './reconfigure-state.js';
 import { readRestartState } from './restart-state.js';
 import { seedContext } from './seed-state.js';
@@ -58,16 +59,22 @@ export interface ObservePorts {
 /**
  * Observes all hosts of a stage, and returns the state that they are in. Changes nothing. If that state can
  * end by itself, as an election does, it observes again for a limited time: see {@link transientLimitMs}.
+ * `recent` stands for the first observation.
  */
-export async function observeStage(ports: ObservePorts, stage: Stage): Promise<StateReading> {
+export async function observeStage(
+  ports: ObservePorts,
+  stage: Stage,
+  recent?: ClusterSnapshot,
+): Promise<StateReading> {
   const state = ports.log.state();
   const context = stageContext(state, stage);
   const toFence = membersToFence(state, stage);
   const unasked = context.gone?.filter((address) => !toFence.includes(address));
   const addresses = [...addressesIn(stage.from, stage.ensemble), ...seedMachines(context)];
   const startedAtMs = ports.elapsedMs();
-  for (;;) {
-    const snapshot = await takeSnapshot(ports.platform, addresses, ports.signal, unasked);
+  for (let known = recent; ; known = undefined) {
+    const platform = { ...ports.platform, ...(known && asObserved(ports.platform, known)) };
+    const snapshot = await takeSnapshot(platform, addresses, ports.signal, unasked);
     const undone = undoneStep(state, stage, snapshot);
     if (undone !== null) return refusedState(undone);
     const reading = silentHost(toFence, snapshot) ?? readWithIdleMembers(state, context, snapshot, readState);

@@ -39,7 +39,7 @@ import {
 import { asObserved } from './evidence.js';
 import { withCauses } from './failure-causes.js';
 import { changesListByRestarts, examineFor, type ExaminedPlan } from './member-problems.js';
-import { readState } from './observe-stage.js';
+import { type ObservePorts, readState } from './observe-stage.js';
 import { inOtherEnsemble, remarksOf } from './state-failures.js';
 import type { ExamRequest } from '../contract/examination.js';
 
@@ -49,25 +49,40 @@ import type { ExamRequest } from '../contract/examination.js';
  * - `stopped`: only new members are not ready. The operator can correct them and resume the run.
  * - `refused`: the cluster is not as the plan assumes.
  */
-export interface PreflightEnd {
+interface PreflightEnd {
   readonly kind: 'stopped' | 'refused';
   readonly failure: Failure;
 }
 
-/**
- * Returns the first difference between the cluster and the plan, or null. Changes nothing. With `areReady`,
- * the caller has just run the platform's checks of the hosts, so they are not repeated.
- */
+/** A deep check that has found all hosts ready for a plan. `atMs`: its end, by `elapsedMs`. */
+export interface PassedCheck extends Pick<ExaminedPlan, 'withOtherData'> {
+  readonly atMs: number;
+}
+
+/** A check of the hosts counts for this long. If the operator reads the plan or the backup takes longer, the run repeats it. */
+const checkValidMs = 10_000;
+
+export function isRecentCheck(check: PassedCheck | null, nowMs: number): check is PassedCheck {
+  return check !== null && nowMs - check.atMs < checkValidMs;
+}
+
+interface PreflightPass {
+  readonly kind: 'passed';
+  readonly check: PassedCheck;
+  readonly snapshot: ClusterSnapshot;
+}
+
+/** Finds the first difference between the cluster and the plan. Changes nothing. `earlier`: the check for the review of the plan. */
 export async function preflight(
-  platform: Platform,
+  { platform, signal, elapsedMs }: Pick<ObservePorts, 'platform' | 'signal' | 'elapsedMs'>,
   plan: Plan,
-  signal: AbortSignal,
-  areReady = false,
+  earlier: PassedCheck | null = null,
   request: Pick<ExamRequest, 'say' | 'givenUpDisks'> = {},
-): Promise<PreflightEnd | null> {
+): Promise<PreflightEnd | PreflightPass> {
   const examine = (known: ClusterSnapshot | null): Promise<ExaminedPlan> =>
     examineFor(asObserved(platform, known), plan, { depth: 'deep', plan, ...request }, signal);
-  let examined = areReady ? null : await examine(null);
+  const recent = isRecentCheck(earlier, elapsedMs()) ? earlier : null;
+  let examined = recent === null ? await examine(null) : null;
   if (examined !== null && examined.readiness.kind !== 'ready') return endBy(examined.readiness);
   const snapshot = await snapshotFor(platform, plan, signal);
   const hasReturned = ({ code, host }: MemberFinding): boolean =>
@@ -77,7 +92,9 @@ export async function preflight(
     if (examined.readiness.kind !== 'ready') return endBy(examined.readiness);
   }
   const failure = await planMisfit(platform, plan, { snapshot, used: examined?.used ?? [] }, signal);
-  return failure && { kind: 'refused', failure };
+  if (failure !== null) return { kind: 'refused', failure };
+  const check = recent ?? { atMs: elapsedMs(), withOtherData: examined?.withOtherData ?? [] };
+  return { kind: 'passed', check, snapshot };
 }
 
 function endBy(readiness: Readiness): PreflightEnd {

@@ -11,7 +11,12 @@ import { hasEnded } from '../../engine/lifecycle/abandon.js';
 import { type ClusterSnapshot, servingOf } from '../../engine/observe/cluster-snapshot.js';
 import { asObserved } from '../../engine/observe/evidence.js';
 import { examineFor } from '../../engine/observe/member-problems.js';
-import { notReadyForPlan, planMisfit, snapshotFor } from '../../engine/observe/preflight.js';
+import {
+  notReadyForPlan,
+  type PassedCheck,
+  planMisfit,
+  snapshotFor,
+} from '../../engine/observe/preflight.js';
 import { idOf } from '../../model/ensemble.js';
 import { instructionsText } from '../../output/status/failure-text.js';
 import type { Plan } from '../../planner/plan.js';
@@ -38,8 +43,8 @@ interface PlannedCluster {
 interface PlanReadiness {
   /** Set if a present member is not ready. Then the operator needs no plan, but a repair. */
   readonly refusal: Failure | null;
-  /** Whether the checks of the hosts have passed, so that a run that begins at once need not repeat them. */
-  readonly areHostsReady: boolean;
+  /** Set if the checks of the hosts have passed. A run that begins at once need not repeat them. */
+  readonly hostCheck: PassedCheck | null;
   /** Why `apply` would not start, a clause each. */
   readonly obstacles: readonly string[];
   /** Remedies and hints, a sentence each. */
@@ -60,7 +65,7 @@ export async function checkReadiness(
 ): Promise<PlanReadiness> {
   const platform = cluster.platformFor(observers, plan);
   const givenUpDisks = givenUpDisksIn(plan, giveUpDisk);
-  const [{ readiness, used, findings }, snapshot] = await Promise.all([
+  const [{ readiness, used, findings, withOtherData }, snapshot] = await Promise.all([
     within(deepCheckLimitMs, stop, (signal) =>
       examineFor(
         asObserved(platform, known),
@@ -92,7 +97,7 @@ export async function checkReadiness(
     findings,
     laterCommands: hints.flatMap(({ laterCommands = [] }) => laterCommands),
     refusal: kind === 'not-ready' ? notReadyForPlan(readiness) : null,
-    areHostsReady: kind === 'ready' && used.length === 0,
+    hostCheck: kind === 'ready' && used.length === 0 ? { atMs: performance.now(), withOtherData } : null,
     obstacles: failure === null ? faults.map(({ host, seen }) => `${host}: ${seen}`) : [failure.message],
     notes: [
       ...new Set(faults.map(faultNote)),

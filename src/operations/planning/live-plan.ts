@@ -2,6 +2,7 @@
 
 import { notReady } from '../../engine/contract/host-problem.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
+import type { PassedCheck } from '../../engine/observe/preflight.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
 import { compareVersions } from '../../model/change/upgrade.js';
@@ -65,10 +66,8 @@ export interface LivePlan {
   readonly planned: Planned;
   /** Of the cluster, right before the plan was made; null: none. */
   readonly snapshot: ClusterSnapshot | null;
-  /**
-   * When all hosts were ready for the plan, by `performance.now()`; null: they are not, or that is unknown.
-   */
-  readonly readyAtMs: number | null;
+  /** Null: the hosts are not ready for the plan, or that is unknown. */
+  readonly hostCheck: PassedCheck | null;
 }
 
 /**
@@ -137,7 +136,7 @@ async function planChecked(
     ...(live.unchecked ?? []),
   ];
   if (named === null || plan.stages.length === 0)
-    return { planned: { kind, plan: withDuration(plan), notes, assumesHealth }, snapshot, readyAtMs: null };
+    return { planned: { kind, plan: withDuration(plan), notes, assumesHealth }, snapshot, hostCheck: null };
   const unlisted = unlistedHosts(plan, named.cluster);
   if (unlisted.length > 0)
     throw badInput(
@@ -167,7 +166,7 @@ async function planChecked(
     notReady: readiness.obstacles,
     laterCommands: readiness.laterCommands,
   };
-  return { planned, snapshot, readyAtMs: readiness.areHostsReady ? performance.now() : null };
+  return { planned, snapshot, hostCheck: readiness.hostCheck };
 }
 
 /** Throws when the members have other server lists than the cluster file, and the request does not lead to one of them. */

@@ -46,7 +46,7 @@ interface ReviewRequest extends Omit<ChangeRequest, 'platform'> {
 }
 
 /** A plan that can start if the operator consents. `cluster` has all hosts of the plan. */
-interface ReadyChange extends NamedCluster, Pick<LivePlan, 'readyAtMs'> {
+interface ReadyChange extends NamedCluster, Pick<LivePlan, 'hostCheck'> {
   readonly kind: 'ready';
   readonly review: Review;
   readonly observers: readonly KnownObserver[];
@@ -82,7 +82,7 @@ export async function reviewChange(
   const {
     planned,
     snapshot: atPlanning,
-    readyAtMs,
+    hostCheck,
   } = given === null
     ? await planLive(context, { ...request, platform: described.platform }, named, purpose)
     : await provedPlan(context, given, named, purpose);
@@ -110,7 +110,7 @@ export async function reviewChange(
     laterCommands,
     risks: confirmedRisks(plan),
   };
-  return { kind: 'ready', review, file, cluster, observers, snapshot, readyAtMs };
+  return { kind: 'ready', review, file, cluster, observers, snapshot, hostCheck };
 }
 
 /** The given plan, after a check that it fits the cluster, and a new proof. */
@@ -131,7 +131,7 @@ async function provedPlan(
   const notes = await clientNotes(cluster, given.plan, context.signal);
   // The plan assumes nothing about silent members: the checks before the first step wait for all members.
   const planned = { kind: kindOf(plan), plan, notes, assumesHealth: false };
-  if (plan.stages.length === 0) return { planned, snapshot: null, readyAtMs: null };
+  if (plan.stages.length === 0) return { planned, snapshot: null, hostCheck: null };
   const hasObservers = traitsOf(cluster.platform).capabilities.observers;
   const snapshot = hasObservers ? await observeCluster(cluster, context.signal) : null;
   const observers = snapshot === null ? [] : observersIn(snapshot, cluster.ensemble);
@@ -153,7 +153,7 @@ async function provedPlan(
       laterCommands: readiness.laterCommands,
     },
     snapshot,
-    readyAtMs: readiness.areHostsReady ? performance.now() : null,
+    hostCheck: readiness.hostCheck,
   };
 }
 

@@ -8,6 +8,7 @@ import type { RunSettings } from '../../engine/contract/settings.js';
 import type { Purpose, SimulationFacts } from '../../engine/journal/events.js';
 import { newRunName, type RunFolder, runFolder } from '../../engine/journal/run-folder.js';
 import { type LifecycleEnd, type RunPorts, startRun } from '../../engine/lifecycle/lifecycle.js';
+import type { PassedCheck } from '../../engine/observe/preflight.js';
 import { proveRest } from '../../engine/run/prove-rest.js';
 import type { Simulation } from '../../lab/simulation/simulation.js';
 import { visible } from '../../model/visible.js';
@@ -59,8 +60,7 @@ export interface RunSetup {
 
 /** A run that has no journal yet. */
 export interface RunToBegin extends RunSetup {
-  /** Whether the hosts were checked for this plan a moment ago, and can run it. */
-  readonly areHostsReady?: boolean;
+  readonly hostCheck?: PassedCheck | null;
   readonly approvals?: ApprovalScope | undefined;
 }
 

@@ -41,6 +41,7 @@ import { moveTasks } from './move/move-tasks.js';
 import { surveyMoves } from './move/survey-moves.js';
 import { reconfigurationTasks } from './reconfiguration/key-tasks.js';
 import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
+import { type RecentReadings, recentReadings } from '../../servers/disk/recent-readings.js';
 import { diskSiteOf } from '../../servers/read/disk-site.js';
 import { siteObserver } from '../../servers/read/site-observer.js';
 
@@ -70,7 +71,11 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
   };
 };
 
-export function liveZookeeper(cluster: Cluster, transport: Transport = transportFor(cluster)): LiveCluster {
+export function liveZookeeper(
+  cluster: Cluster,
+  transport: Transport = transportFor(cluster),
+  readings: RecentReadings = recentReadings(),
+): LiveCluster {
   const fileSyncMs = syncTimeMs((key) => cluster.zookeeper.settings[key]);
   const settingsOf = (plan: Plan): RunSettings =>
     withSyncTime(settingsFor(tickOf(cluster), plan.expected.unavailableMs), fileSyncMs);
@@ -86,8 +91,9 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
       listed: cluster.hosts.map((host) => host.address),
       others: acceptsHosts(cluster) ? 'allowed' : 'unknown',
     },
-    withHosts: async (hosts) => liveZookeeper(await withFurtherHosts(cluster, hosts, transport), transport),
-    through: (wrap) => liveZookeeper(cluster, wrap(transport)),
+    withHosts: async (hosts) =>
+      liveZookeeper(await withFurtherHosts(cluster, hosts, transport), transport, readings),
+    through: (wrap) => liveZookeeper(cluster, wrap(transport), readings),
     recovery: async (request, history, signal, say) => {
       const addHosts: AddHosts = (known, hosts) => withFurtherHosts(known, hosts, transport);
       const survey = await surveyEnsemble({ cluster, transport, signal, say }, addHosts, request, history);
@@ -111,7 +117,7 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
         observeWithSettings(address, signal),
       );
     },
-    platformFor: (observers) => zookeeperPlatform(cluster, transport, observers),
+    platformFor: (observers) => zookeeperPlatform(cluster, transport, observers, readings),
     runTasks: (plan, observers) => {
       const recovery = recoveryOf(plan);
       if (recovery !== null)
@@ -124,7 +130,7 @@ export function liveZookeeper(cluster: Cluster, transport: Transport = transport
       const absent = observers.flatMap(({ address, served }) => (served ? [] : [address]));
       return joinTasks([
         clientsTasks(cluster, transport, plan),
-        backupTasks(cluster, transport, plan),
+        backupTasks(cluster, transport, plan, readings),
         newAddressTasks(cluster, transport, plan),
         reconfigurationTasks(cluster, transport, absent),
         observerTasks(cluster, transport, plan, observers, settingsOf(plan).gateLimitMs),

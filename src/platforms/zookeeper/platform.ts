@@ -13,6 +13,7 @@ import { perform } from './actions/perform.js';
 import { newMembersReached } from './observe/new-members-reached.js';
 import type { Action } from '../../engine/contract/action.js';
 import { watchCaches } from './move/watch-caches.js';
+import type { RecentReadings } from '../../servers/disk/recent-readings.js';
 import { diskSiteOf } from '../../servers/read/disk-site.js';
 import { guardDisk } from '../../servers/keep/guard-disk.js';
 import { awaitIdle } from './actions/run-script.js';
@@ -22,6 +23,7 @@ export function zookeeperPlatform(
   cluster: Cluster,
   transport: Transport,
   observers: readonly KnownObserver[] = [],
+  readings?: RecentReadings,
 ): Platform {
   const reach = clientReach(cluster);
   const { observeWithSettings, ...observing } = siteObserver(cluster, transport, reach);
@@ -48,7 +50,7 @@ export function zookeeperPlatform(
       return outcome;
     },
     examine: (request, signal) =>
-      examineEnsemble({ cluster, transport, signal }, request, observers, (address) =>
+      examineEnsemble({ cluster, transport, signal, readings }, request, observers, (address) =>
         observeWithSettings(address, signal),
       ),
     furtherConditions: async (moment, signal) => {

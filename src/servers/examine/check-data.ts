@@ -20,6 +20,7 @@ import { type DiskContent, strayWords, strayRemedy } from '../disk/disk-content.
 import { newestFirst } from '../disk/disk-files.js';
 import { hostDisk, type HostDisk } from '../disk/host-disk.js';
 import { readDisk } from '../disk/read-disk.js';
+import type { RecentReadings } from '../disk/recent-readings.js';
 import { diskErrorFinding } from './data-folders.js';
 import { largeTransactionFindings } from './large-transactions.js';
 import { type CheckedMember, rebuildRemedy, hasProcess } from '../read/read-server.js';
@@ -28,7 +29,7 @@ import { formatList } from '../../model/wording.js';
 
 /** `version`: that of the member. For one that does not serve, that of another member, or null. Read-only. */
 export async function dataVerdict(
-  hosts: HostReach,
+  hosts: HostReach & { readonly readings?: RecentReadings | undefined },
   member: CheckedMember,
   { depth, say }: Pick<ExamRequest, 'depth' | 'say'>,
   version: string | null,
@@ -53,6 +54,7 @@ export async function dataVerdict(
   if (disk.kind === 'unknown') return notRead(disk.reason);
   const reading = await readDisk(disk, { transfer: depth === 'every-disk' ? 'as-needed' : 'never', say });
   if (reading.kind === 'unknown') return notRead(reading.reason);
+  hosts.readings?.remember(member, reading);
   const ofDamage = damageFindings(member, reading, version);
   return verdictFrom([
     ...ofDamage,

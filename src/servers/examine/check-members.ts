@@ -25,6 +25,7 @@ import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { pause } from '../../remote/pause.js';
+import type { RecentReadings } from '../disk/recent-readings.js';
 import type { KnownHost } from '../host/run-script.js';
 import { dataVerdict } from './check-data.js';
 import { keyFileVerdict } from './check-files.js';
@@ -48,6 +49,8 @@ export interface MemberSource<Member extends CheckedMember> extends HistoryPorts
   readonly peersOf: (member: Member) => readonly PeerLine[];
   /** The platform's own checks. */
   readonly rules: readonly EnsembleRule<Member>[];
+  /** Gets what the deep check has read. */
+  readonly readings?: RecentReadings | undefined;
 }
 
 /** A running server changes its files, and an election changes its answers. Most of that takes less than this. */

@@ -115,6 +115,7 @@ public class ScanData {
   /** The log that is scanned. `window` has its bytes from `windowStart` on. */
   static FileChannel log;
   static final ByteBuffer window = ByteBuffer.allocate(1 << 20);
+  static final byte[] ZEROS = new byte[window.capacity()];
   static long windowStart;
 
   /** The index of the byte `place` in the window, which then has `count` bytes from there on. -1: the log ends before. */
@@ -209,8 +210,11 @@ public class ScanData {
   /** The place of the next byte that is not zero, or -1. */
   static long nextContent(long place) throws IOException {
     byte[] bytes = window.array();
-    for (int at; (at = hold(place, 1)) >= 0; place = windowStart + at)
+    for (int at; (at = hold(place, 1)) >= 0; place = windowStart + window.position()) {
+      // A new log has 64 MB of zeros, and Java compares many bytes at once.
+      if (at == 0 && Arrays.equals(bytes, ZEROS)) continue;
       for (int end = window.position(); at < end; at++) if (bytes[at] != 0) return windowStart + at;
+    }
     return -1;
   }
 }

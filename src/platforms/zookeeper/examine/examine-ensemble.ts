@@ -6,7 +6,11 @@ import type { KnownObserver } from '../../../engine/contract/observer.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { isPlainRestart } from '../../../planner/work/stage-work.js';
-import { checkMembers, type CheckedMembers } from '../../../servers/examine/check-members.js';
+import {
+  checkMembers,
+  type CheckedMembers,
+  type MemberSource,
+} from '../../../servers/examine/check-members.js';
 import { withPlatformCheck, watchAnswers } from '../../../servers/examine/lost-answers.js';
 import { isSettingOn, hasProcess } from '../../../servers/read/read-server.js';
 import { type EnsembleRule, membersRead } from '../../../servers/examine/rules.js';
@@ -26,9 +30,11 @@ import { addressFindings, rightFindings, startFindings } from './start-checks.js
 import { diskSiteOf } from '../../../servers/read/disk-site.js';
 import { plannedDiskProblems } from '../../../servers/keep/planned-disks.js';
 
+type ExaminedHosts = ClusterHosts & Pick<MemberSource<PlainMember>, 'readings'>;
+
 /** Read-only. */
 export async function examineEnsemble(
-  hosts: ClusterHosts,
+  hosts: ExaminedHosts,
   request: ExamRequest,
   observers: readonly KnownObserver[],
   observeService: (address: Address) => Promise<ServiceObservation>,
@@ -84,7 +90,7 @@ export const plainRules: readonly EnsembleRule<PlainMember>[] = [
 ];
 
 function checkPlainMembers(
-  hosts: ClusterHosts,
+  hosts: ExaminedHosts,
   request: ExamRequest,
   observeOnce: (address: Address) => ReturnType<typeof observeHost>,
   observeService: (address: Address) => Promise<ServiceObservation>,

@@ -3,7 +3,7 @@
 # `pid`, which is empty without a process.
 # shellcheck disable=SC2154 # The caller sets them.
 
-. ../../host/shell/output.sh
+. ../../host/shell/server.sh
 . ./backups.sh
 
 : "${subfolder?}"   # `.` for the server's own data, or the folder of a backup below dataDir and dataLogDir.
@@ -28,8 +28,8 @@ list_files() {
     echo "$listing"
     return 1
   }
-  printf '%s\n' "$listing" | sed 's| /.*/| |' |
-    awk 'NF == 6 && $6 ~ /^(log\.[0-9a-f]+|snapshot\.[0-9a-f]+(\.gz|\.snappy)?)$/ {
+  printf '%s\n' "$listing" |
+    awk '{ sub(/ \/.*\//, " ") } NF == 6 && $6 ~ /^(log\.[0-9a-f]+|snapshot\.[0-9a-f]+(\.gz|\.snappy)?)$/ {
       split($6, parts, "."); printf "%16s %s\n", parts[2], $0 }' | LC_ALL=C sort -r
 }
 
@@ -61,7 +61,7 @@ for entered in "$data" "$log" "$data_place" "$log_place"; do
 done
 say now "$(date +%s)"
 for epoch_file in currentEpoch acceptedEpoch; do
-  [ ! -e "$snapshot_folder/$epoch_file" ] || say "$epoch_file" "$(head -c 40 "$snapshot_folder/$epoch_file")"
+  [ ! -e "$snapshot_folder/$epoch_file" ] || say "$epoch_file" "$(epoch_in "$snapshot_folder/$epoch_file")"
 done
 snapshot_list=$(list_files "$snapshot_folder" 'snapshot.*') || fail "can't list $snapshot_folder" "$snapshot_list"
 log_list=$(list_files "$log_folder" 'log.*') || fail "can't list $log_folder" "$log_list"
@@ -71,8 +71,7 @@ list_others "$snapshot_folder" snapshot
 list_backups
 
 if [ -d "$log_folder" ]; then
-  # With -L, only a link without a target is still a link.
-  find -L "$log_folder/" -maxdepth 1 -type l -name 'log.*' -exec readlink {} + | sed 's/^/absentLogs=/'
+  for link in "$log_folder"/log.*; do [ ! -L "$link" ] || [ -e "$link" ] || say absentLogs "$(readlink "$link")"; done
 else
   say absentLogs "$(printf %s "$log_folder" | sed 's|/\./|/|')"
 fi

@@ -41,6 +41,26 @@ started_at() {
   process_name "$1" | awk -F / -v now="$(date +%s)" '{ getline up <"/proc/uptime"; printf "%.0f", now - up + $3 / 100 + 1 }'
 }
 
+# read_process
+# Reads the process `pid`, unless this shell has done that. Sets `process_words` to its command line and
+# `process_variables` to its environment, with one entry on each line, and `process_start` as `started_at` prints it.
+# shellcheck disable=SC2034,SC2154 # The caller sets `pid`, and uses the results.
+read_process() {
+  [ "${process_read-}" != "$pid" ] || return 0
+  process_read=$pid
+  process_words=$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline")
+  process_variables=$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/environ")
+  process_start=$(started_at "$pid")
+}
+
+# epoch_in FILE
+# Prints the first bytes of currentEpoch or acceptedEpoch. Fails if the file can't be read.
+epoch_in() {
+  { read -r epoch_text && epoch_text=; } 2>/dev/null <"$1"
+  # ZooKeeper writes a number without a line break.
+  case ${epoch_text-} in '' | *[!0-9]*) head -c 40 "$1" ;; *) printf %.40s "$epoch_text" ;; esac
+}
+
 # account_of PATH
 # Prints the owner of PATH. For an account without a name, as in many containers, that is its number.
 account_of() { stat -c '%U %u' "$1" 2>/dev/null | { read -r name number; [ "$name" != UNKNOWN ] || name=$number; printf %s "$name"; }; }
@@ -50,8 +70,9 @@ account_of() { stat -c '%U %u' "$1" 2>/dev/null | { read -r name number; [ "$nam
 # be read, the script fails.
 show() {
   [ -e "$2" ] || { say "$1" ''; return; }
-  # Only `cat` can tell a last line without its end from an error.
-  IFS= read -r text 2>/dev/null <"$2" || text=$(cat "$2" 2>&1) || fail "$1" "$text"
+  # Only `cat` can tell an empty file from an error.
+  text=
+  IFS= read -r text 2>/dev/null <"$2" || [ -n "$text" ] || text=$(cat "$2" 2>&1) || fail "$1" "$text"
   say "$1" "${text%%'
 '*}"
 }

@@ -26,6 +26,9 @@ say_bytes() {
 # Prints dynamicConfigFile of zoo.cfg. This understands neither continued lines nor all escapes. So the caller
 # parses zoo.cfg too, and if it finds another value, it runs this script again with `dynamic_name`.
 guess_dynamic_name() {
+  while text=''; read -r text || [ -n "$text" ] || return 0; do
+    case $text in dynamicConfigFile*) break ;; esac
+  done 2>/dev/null <"$configuration" || return 0
   # shellcheck disable=SC2016 # For sed, $ is the last line.
   sed -n '
     /^[[:space:]]*dynamicConfigFile/{s///; s/^[[:space:]]*[=:]*[[:space:]]*//; s/\\//g; s/[[:space:]]*$//; h;}
@@ -40,7 +43,8 @@ case $found_pid in
 esac
 if alive; then
   say process "$(process_name "$pid")"
-  tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline" | sed -n 's/^-Dzookeeper\.admin\./option=admin./p'
+  ! grep -qsaF -e -Dzookeeper.admin. "/proc/$pid/cmdline" ||
+    tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline" | sed -n 's/^-Dzookeeper\.admin\./option=admin./p'
   # The state 01 is ESTABLISHED. Linux can skip a line while other connections change, so each table is read twice.
   [ -z "$counted_port" ] || say learners "$(cat "/proc/$pid/net/"tcp* "/proc/$pid/net/"tcp* 2>/dev/null |
     awk -v port="$(printf ':%04X$' "$counted_port")" '$4 == "01" && $2 ~ port && !seen[$3]++ { n++ } END { print n + 0 }')"
@@ -85,7 +89,8 @@ if [ -d "$second" ]; then
   say secondStamp "$(second_stamp)"
 fi
 
-say upSeconds "$(cut -d . -f 1 /proc/uptime)"
+IFS=. read -r up_seconds _ </proc/uptime
+say upSeconds "$up_seconds"
 list_file=$dynamic
 [ -f "$list_file" ] || list_file=$configuration
 changed_at=$(stat -L -c %Y "$list_file" 2>/dev/null) || changed_at=0

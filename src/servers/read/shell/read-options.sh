@@ -1,7 +1,7 @@
 # Prints what decides the Java options of the next start of a running server. Read-only. `optionFilesSchema` in
 # next-options.ts explains each key. It runs none of the files: they are the operator's, and can have effects.
 
-# shellcheck disable=SC2154 # read-start.sh sets `unit_program`.
+# shellcheck disable=SC2154 # read-start.sh sets `unit_program`, and calls `read_process`.
 
 . ./read-start.sh
 . ./as-server.sh
@@ -11,7 +11,7 @@ option_files() {
   start_files | while IFS= read -r file; do
     case $file in
       */zkServer.sh | */zookeeper-server-start* | */java | */bin/sh | */bin/bash) ;;
-      /etc/supervisor*) ! grep -qsiE 'zookeeper|QuorumPeer' "$file" || printf '%s\n' "$file" ;;
+      /etc/supervisor*) [ ! -e "$file" ] || ! grep -qsiE 'zookeeper|QuorumPeer' "$file" || printf '%s\n' "$file" ;;
       *) [ ! -f "$file" ] || printf '%s\n' "$file" ;;
     esac
   done
@@ -66,7 +66,7 @@ has_conditions() {
 say_missing_java() {
   next_home=$(printf '%s\n' "$changed_text" | sed -nE "s/^(.*[[:space:]\"=])?JAVA_HOME=[\"']?([^\"';]*).*/\\2/p" | tail -n 1 | tr -d '\r' | sed 's/[[:space:]]*$//')
   # The server has started with this value, so its script does not need it.
-  ! tr '\0' '\n' <"/proc/$pid/environ" | grep -qxF "JAVA_HOME=$next_home" || return 0
+  ! printf '%s\n' "$process_variables" | grep -qxF "JAVA_HOME=$next_home" || return 0
   case $next_home in
     *[!A-Za-z0-9/._+-]*) ;;
     /*) has_conditions || [ -e "$next_home/bin/java" ] || say missingJava "$next_home/bin/java" ;;
@@ -78,7 +78,7 @@ keeps_java() {
   case $changed_text in *IgnoreUnrecognized*) return 1 ;; esac
   ! has_conditions || return 1
   {
-    tr '\0' '\n' <"/proc/$pid/cmdline" | sed -n '1 { /^\//p; }; /IgnoreUnrecognized/p'
+    printf '%s\n' "$process_words" | sed -n '1 { /^\//p; }; /IgnoreUnrecognized/p'
     printf '%s\n' "$changed_text" | sed -nE 's/.*JAVA_HOME="?([^ ";]*).*/\1\/bin\/java/p; s/.*[= "](\/[^ "=]*\/java)([ "].*)?$/\1/p'
   } | while IFS= read -r program; do
     # shellcheck disable=SC3013 # dash, bash and BusyBox have -ef.
@@ -98,13 +98,12 @@ say_unknown_option() {
 }
 
 say_option_files() {
-  start_seconds=$(started_at "$pid")
   changed=$(option_files | while IFS= read -r file; do
-    [ "$(stat -L -c %Z "$file")" -lt "$start_seconds" ] || printf '%s\n' "$file"
+    [ "$(stat -L -c %Z "$file")" -lt "$process_start" ] || printf '%s\n' "$file"
   done)
   changed_text=$([ -z "$changed" ] || printf '%s\n' "$changed" | lines_of_files)
-  [ -n "$changed" ] || grep -qaF -e -javaagent: "/proc/$pid/cmdline" || return 0
-  missing=$({ tr '\0' '\n' <"/proc/$pid/cmdline"; printf '%s\n' "$changed_text"; } | missing_agent_files)
+  case $process_words in *-javaagent:*) ;; *) [ -n "$changed" ] || return 0 ;; esac
+  missing=$(printf '%s\n' "$process_words" "$changed_text" | missing_agent_files)
   [ -n "$changed$missing" ] || return 0
   printf '%s\n' "$changed" | sed '/./!d; s/^/changedFile=/'
   printf '%s\n' "$missing" | sed '/./!d; s/^/missingFile=/'

@@ -8,13 +8,13 @@
 : "${try_access?}"   # The text of try-access.sh.
 : "${server_paths?}" # The arguments of try-access.sh, as the server sees them.
 
-say_disk() {
+disk_lines() {
   [ ! -d "$1/version-2" ] || say disk "$(space_of "$(readlink -f "$1/version-2")")"
   say_backups "$1"
 }
 
 say_epoch() {
-  [ ! -e "$data/version-2/$1" ] || say "$1" "$(head -c 40 "$data/version-2/$1" 2>/dev/null || echo unreadable)"
+  [ ! -e "$data/version-2/$1" ] || say "$1" "$(epoch_in "$data/version-2/$1" 2>/dev/null || echo unreadable)"
 }
 
 say_data_files() {
@@ -30,7 +30,7 @@ say_data_files() {
 # can be a program that has started the server. The state 0A is LISTEN, and field 10 is the inode.
 say_listeners() {
   {
-    ! grep -qF .QuorumPeerMain "/proc/$pid/cmdline" || find "/proc/$pid/fd/" -lname 'socket:*' -exec readlink {} +
+    case $process_words in *.QuorumPeerMain*) find "/proc/$pid/fd/" -lname 'socket:*' -exec readlink {} + ;; esac
     cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6"
   } | awk '
     /^socket:/ { isOwn[$1] = 1 }
@@ -40,12 +40,16 @@ say_listeners() {
 
 say_process() {
   say account "$(account_of "/proc/$pid")"
-  say state "$(awk '$1 == "State:" { print $2 }' "/proc/$pid/status")"
+  state=
+  while read -r field letter _; do [ "$field" != State: ] || { state=$letter; break; }; done <"/proc/$pid/status"
+  say state "$state"
   say folder "$(readlink "/proc/$pid/cwd")"
   {
     # Java also takes options from these two variables. The command line overrides them.
-    tr '\0' '\n' <"/proc/$pid/environ" | sed -n 's/^\(JAVA_TOOL\|JDK_JAVA\)_OPTIONS=//p' | tr ' ' '\n'
-    tr '\0' '\n' <"/proc/$pid/cmdline"
+    case $process_variables in
+      *_OPTIONS=*) printf '%s\n' "$process_variables" | sed -n 's/^\(JAVA_TOOL\|JDK_JAVA\)_OPTIONS=//p' | tr ' ' '\n' ;;
+    esac
+    printf '%s\n' "$process_words"
   } | grep -E '^-(D|X|javaagent:)' | say64 options
   # The link of a file that is open for writing has the mode 300.
   find "/proc/$pid/fd/" -lname '*/version-2/log.*' -perm -200 -exec readlink {} + | while IFS= read -r name; do
@@ -64,14 +68,17 @@ try_stopped() {
   as_account "$try_access" "$data" "$log" </dev/null 2>/dev/null || :
 }
 
-say_disk "$data"
-say_disk "$log"
+of_disk=$(disk_lines "$data")
+printf '%s\n' "$of_disk"
+[ "$log" = "$data" ] || of_disk=$(disk_lines "$log")
+printf '%s\n' "$of_disk"
 # ZooKeeper raises acceptedEpoch before currentEpoch. In this order, an election in between is no contradiction.
 say_epoch currentEpoch
 say_epoch acceptedEpoch
 say_data_files
 say user "$(id -un)"
 if [ -n "$pid" ]; then
+  read_process
   of_process=$(
     say_process 2>/dev/null
     if find_account; then eval "as_server \"\$try_access\" $server_paths" </dev/null 2>/dev/null; fi

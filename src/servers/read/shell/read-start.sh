@@ -12,11 +12,12 @@
 # Prints the program and the class path of the running server that no longer exist, one on each line.
 # Scripts put jars on the class path that never existed. So only a deleted jar counts, and ZooKeeper's own.
 gone_paths() {
-  program=$(tr '\0' '\n' <"/proc/$pid/cmdline" | head -n 1)
+  program=${process_words%%'
+'*}
   case $program in /*) [ -x "$program" ] || printf '%s\n' "$program" ;; esac
   {
-    tr '\0' '\n' <"/proc/$pid/cmdline" | sed -n '/^-\(cp\|classpath\|-class-path\)$/ { n; p; }'
-    tr '\0' '\n' <"/proc/$pid/environ" | sed -n 's/^CLASSPATH=//p'
+    printf '%s\n' "$process_words" | sed -n '/^-\(cp\|classpath\|-class-path\)$/ { n; p; }'
+    case $process_variables in *CLASSPATH=*) printf '%s\n' "$process_variables" | sed -n 's/^CLASSPATH=//p' ;; esac
   } | tr : '\n' | {
     first=
     while IFS= read -r entry; do
@@ -30,8 +31,8 @@ gone_paths() {
     done
     [ -z "$first" ] || printf '%s\n' "$first"
   }
-  find "/proc/$pid/fd/" -lname '*.jar (deleted)' -exec readlink {} + | sed 's/ (deleted)$//' |
-    while IFS= read -r jar; do [ -e "$jar" ] || printf '%s\n' "$jar"; done
+  find "/proc/$pid/fd/" -lname '*.jar (deleted)' -exec readlink {} + |
+    while IFS= read -r jar; do [ -e "${jar% (deleted)}" ] || printf '%s\n' "${jar% (deleted)}"; done
 }
 
 # Prints the files that the scripts of ZooKeeper include.
@@ -55,7 +56,9 @@ start_files() {
 
 # Prints gone=PATH|FILE for the highest missing folder of each such path. FILE names it, or is empty.
 say_gone() {
-  gone_paths | while IFS= read -r path; do
+  gone=$(gone_paths)
+  [ -n "$gone" ] || return 0
+  printf '%s\n' "$gone" | while IFS= read -r path; do
     while above=$(dirname "$path") && [ ! -e "$above" ]; do path=$above; done
     printf '%s\n' "$path"
   done | sort -u | head -n 5 | while IFS= read -r path; do
@@ -73,7 +76,7 @@ say_rights() {
     # shellcheck disable=SC2086 # The command has only plain words.
     sudo -n -l $command >/dev/null 2>&1 </dev/null || say denied "sudo $command"
   done
-  [ "$(id -u)" != 0 ] || return 0
+  [ "$stops_by" != nothing ] && [ "$(id -u)" != 0 ] || return 0
   case $stops_by in
     signal) [ -z "$pid" ] || kill -0 "$pid" 2>/dev/null || say right no-signal ;;
     systemctl)
@@ -101,19 +104,25 @@ say_own_address() {
   awk '/32 host LOCAL/ && !seen[last]++ { print "localAddress=" last } { last = $2 }' "/proc/${pid:-self}/net/fib_trie" 2>/dev/null
 }
 
+# Also sets `unit_facts` and `unit_program`.
+say_unit() {
+  unit_facts=$(systemctl show -p LoadState -p ExecStart -p FragmentPath -p SourcePath \
+    -p DropInPaths -p EnvironmentFile -p EnvironmentFiles "$unit" 2>/dev/null)
+  say unitState "$(printf '%s\n' "$unit_facts" | sed -n 's/^LoadState=//p')"
+  unit_program=$(printf '%s\n' "$unit_facts" | sed -n '/^ExecStart={ path=\(\/[^;]*\) ; .*/ { s//\1/p; q; }')
+  [ -z "$unit_program" ] || [ -x "$unit_program" ] || say gone "$unit_program|$unit"
+  missing_environment_files | while IFS= read -r file; do say gone "$file|$unit"; done
+  hidden_environment_files | while IFS= read -r file; do say hiddenFile "$file"; done
+}
+
 say_rights
 say_own_address
 say_owner_signs "$pid"
 if [ -e "$data/myid" ]; then say hasIdFile yes; else say hasIdFile no; fi
 # The image of a container has its own programs.
 if [ -n "$pid" ] && [ -z "$container_name" ]; then
-  unit_facts=
-  [ -z "$unit" ] || unit_facts=$(systemctl show -p LoadState -p ExecStart -p FragmentPath -p SourcePath \
-    -p DropInPaths -p EnvironmentFile -p EnvironmentFiles "$unit" 2>/dev/null)
-  say unitState "$(printf '%s\n' "$unit_facts" | sed -n 's/^LoadState=//p')"
-  unit_program=$(printf '%s\n' "$unit_facts" | sed -n 's/^ExecStart={ path=\(\/[^;]*\) ; .*/\1/p' | head -n 1)
-  [ -z "$unit_program" ] || [ -x "$unit_program" ] || say gone "$unit_program|$unit"
-  missing_environment_files | while IFS= read -r file; do say gone "$file|$unit"; done
-  hidden_environment_files | while IFS= read -r file; do say hiddenFile "$file"; done
+  unit_facts='' unit_program=''
+  [ -z "$unit" ] || say_unit
+  read_process
   say_gone 2>/dev/null
 fi

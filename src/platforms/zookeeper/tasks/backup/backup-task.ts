@@ -9,6 +9,7 @@ import { shellFile } from '../../../../remote/shell-file.js';
 import type { Transport } from '../../../../remote/transport.js';
 import { hostDisk } from '../../../../servers/disk/host-disk.js';
 import { type DiskReading, readDisk } from '../../../../servers/disk/read-disk.js';
+import type { RecentReadings } from '../../../../servers/disk/recent-readings.js';
 import { spaceLibrary, spaceSchema } from '../../../../servers/examine/free-space.js';
 import { printed, readHost } from '../../../../servers/host/run-script.js';
 import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
@@ -19,7 +20,7 @@ import { backupsFolder, backupsLibrary } from '../../../../servers/disk/backups.
 import { addServedBackups, backupLine } from '../../../../servers/history/served-backups.js';
 import { type DiskSite, servingLeader } from '../../../../servers/history/served-history.js';
 import { diskOwnerOf, diskSiteOf } from '../../../../servers/read/disk-site.js';
-import { zookeeperPlatform } from '../../platform.js';
+import { siteObserver } from '../../../../servers/read/site-observer.js';
 import { judgeEarlierBackups } from './earlier-backups.js';
 import { movesIn } from '../../../../planner/work/stage-work.js';
 import type { Move } from '../../../../planner/work/move.js';
@@ -53,6 +54,7 @@ export function backupTasks(
   cluster: Cluster,
   transport: Transport,
   { from, down, size, stages = [] }: Pick<Plan, 'from' | 'down' | 'size'> & Partial<Pick<Plan, 'stages'>>,
+  readings?: RecentReadings,
 ): RunTasks {
   const members = from.map(({ address }) => address).filter((address) => !down.includes(address));
   let attempts: readonly Attempt[] | null = null;
@@ -64,16 +66,17 @@ export function backupTasks(
     check: () => Promise.resolve(attempts === null ? { kind: 'to-do', evidence: [] } : judge(attempts)),
     perform: async (context) => {
       const { signal } = context;
-      const platform = zookeeperPlatform(cluster, transport);
-      // The files of a server tell how it can be asked.
-      await Promise.all(members.map((address) => platform.observeHost(address, signal)));
-      const hosts = diskSiteOf({ cluster, transport, signal }, clientReach(cluster), (address) =>
-        platform.observeService(address, signal),
+      const reach = clientReach(cluster);
+      const { observeWithSettings } = siteObserver(cluster, transport, reach);
+      const hosts = diskSiteOf({ cluster, transport, signal }, reach, (address) =>
+        observeWithSettings(address, signal),
       );
       const say = (text: string): void => context.progress({ kind: 'note', text });
       const read = await Promise.all(
         members.map(async (address) => {
           const host = viewOf(cluster, address);
+          const checked = readings?.take(diskOwnerOf(host));
+          if (checked !== undefined) return { host, reading: checked };
           const disk = await hostDisk(hosts, diskOwnerOf(host));
           const options = { transfer: 'without-java', say } as const;
           return { host, reading: disk.kind === 'unknown' ? disk : await readDisk(disk, options) };
