@@ -1,10 +1,10 @@
 // Holds the stand-in for the Mesos master to real Mesos: both pass the same tests.
+// @module-tag long
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { long } from '../../support/all-cases.js';
 import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { labPrefix } from '../../../tools/dcos-lab/lab/lab-process.js';
 import { mesosGaps, mesosHistory, overlaps } from '../../support/dcos-lab/mesos-history.js';
@@ -34,7 +34,7 @@ client.stop()
 `;
 
 for (const mesos of ['stand-in', 'real'] as const)
-  describe.skipIf(whyNoHosts() !== null)(`Mesos: ${mesos}`, mesos === 'real' ? long : {}, () => {
+  describe.skipIf(whyNoHosts() !== null)(`Mesos: ${mesos}`, () => {
     let lab: DcosLab;
     beforeAll(async () => {
       // DC/OS 1.10 has Mesos 1.4.

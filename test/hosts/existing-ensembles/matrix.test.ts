@@ -54,11 +54,9 @@ const allRows = (
     ['docker', 'docker-compose', 'docker with published ports'],
   ] satisfies readonly (readonly ServiceManager[])[]
 ).map((managers) => managers.flatMap((manager) => everyOne.filter((one) => one.manager === manager)));
-/** Without the long tests: the oldest version with three service managers, and the newest one with Docker Compose. */
+/** Without the long tests: the oldest version with three service managers. */
 const shortRows = pairwise
-  .filter(
-    ({ manager, version }) => manager === 'docker-compose' || (manager === 'systemd' && version === '3.4.14'),
-  )
+  .filter(({ manager, version }) => manager === 'systemd' && version === '3.4.14')
   .map((one) => [one]);
 const rows = (allCases ? allRows : shortRows).map((combinations, index) => ({
   title: [...new Set(combinations.map(({ manager }) => manager))].join(', '),

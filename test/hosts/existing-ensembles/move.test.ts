@@ -1,10 +1,11 @@
 // `apply --move` on real hosts, with a real DNS server. kazoo is the judge, and so is the death of the leader afterwards.
+// @module-tag long
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { cases, long, sweep } from '../../support/all-cases.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { type CommandEnd } from '../../support/commands/command.js';
 import {
   type MovingEnsemble,
@@ -133,7 +134,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
     },
   );
 
-  test('one of five, by its address, on 3.4; the old machine is switched on again', long, async () => {
+  test('one of five, by its address, on 3.4; the old machine is switched on again', async () => {
     const members = await zk.start({ size: 5, by: 'address', version: '3.4.14' });
     const moving = (await zk.leaderAmong([1, 2, 3, 4, 5])) === 1 ? 2 : 1;
     const staying = [1, 2, 3, 4, 5].filter((number) => number !== moving);
@@ -240,7 +241,7 @@ describe.skipIf(lacking !== null)(`a member moves${lacking === null ? '' : ` (${
         ['address', 'step-acted install'],
       ],
     ),
-  )('by its %s, a rollback after %s brings the old machine back', long, async ([by, begins]) => {
+  )('by its %s, a rollback after %s brings the old machine back', async ([by, begins]) => {
     const members = await zk.start({ by, javaOptions: shortCache });
     const { moving, staying } = await lowFollower();
     const others = await zk.sessions(staying.map(zk.address));

@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { long } from '../../support/all-cases.js';
 import * as z from 'zod';
 import { copyCheckout } from '../../support/checkout-copy.js';
 import { userEnvironment } from '../../support/user-shell.js';
@@ -136,7 +137,7 @@ describe('the examples of docs/reference/library.md', { timeout: limitMs }, () =
     expect(end).toMatchObject({ status: 0, stdout: '' });
   });
 
-  test('apply, pause and resume a replacement on real servers, and each program ends by itself', () => {
+  test('apply, pause and resume a replacement on real servers, and each program ends by itself', long, () => {
     const lab = ['--lab', join(folder, 'lab')];
     onTestFinished(() => void succession('lab', 'down', ...lab));
     const members = '--platform zookeeper --ensemble 1:zk1,2:zk2,3:zk3 --spare zk4 --tick 500';

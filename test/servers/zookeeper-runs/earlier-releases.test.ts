@@ -1,5 +1,6 @@
 // Runs that earlier releases began and that `kill -9` ended are resumed and rolled back on real servers. The servers start from
 // the stored files of the hosts, with the stamps, the write probe's nodes and the lock of that run.
+// @module-tag long
 
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +16,6 @@ import { addressesIn, sortedEnsemble } from '../../../src/model/ensemble.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { clientReach } from '../../../src/platforms/zookeeper/observe/host-view.js';
 import {
-  firstRelease,
   jsonOf,
   publishedSchema,
   releases,
@@ -25,7 +25,7 @@ import {
   scratchFolder,
   unpack,
 } from '../../shell/releases/samples.js';
-import { allCases, cases, isSweep, long, sweep } from '../../support/all-cases.js';
+import { cases, isSweep, sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { temporaryLab } from '../../support/zookeeper/temporary-lab.js';
 
@@ -98,43 +98,36 @@ async function restoreKilledRun(release: string) {
   return { home, lab, acknowledged };
 }
 
-describe.each(releases.filter((release) => allCases || release === firstRelease))(
-  'a killed run of %s',
-  (release) => {
-    const ways = [
-      ['resume', after],
-      ['rollback', before],
-    ] as const;
+describe.each(releases)('a killed run of %s', (release) => {
+  const ways = [
+    ['resume', after],
+    ['rollback', before],
+  ] as const;
 
-    test.each(ways.filter(([command]) => isSweep || command === 'resume' || release === '6cb56184'))(
-      'ends with `%s`, and no write is lost',
-      async (command, members) => {
-        const { home, lab, acknowledged } = await restoreKilledRun(release);
-        const ended = await run(home, command, '-o', 'json');
-        expect(ended.status, ended.err).toBe(0);
-        const report = reportSchema.parse(jsonOf(ended.out));
-        expect(report).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
-        expect(addressesIn(report.reached).toSorted()).toEqual(members.toSorted());
-        // The writes from before the kill were looked up too.
-        expect(report.total.acknowledged).toBeGreaterThan(acknowledged);
-        expect(report.verifiedWrites?.acknowledged).toBe(report.total.acknowledged);
+  test.each(ways.filter(([command]) => isSweep || command === 'resume' || release === '6cb56184'))(
+    'ends with `%s`, and no write is lost',
+    async (command, members) => {
+      const { home, lab, acknowledged } = await restoreKilledRun(release);
+      const ended = await run(home, command, '-o', 'json');
+      expect(ended.status, ended.err).toBe(0);
+      const report = reportSchema.parse(jsonOf(ended.out));
+      expect(report).toMatchObject({ status: 'finished', verifiedWrites: { lost: 0 } });
+      expect(addressesIn(report.reached).toSorted()).toEqual(members.toSorted());
+      // The writes from before the kill were looked up too.
+      expect(report.total.acknowledged).toBeGreaterThan(acknowledged);
+      expect(report.verifiedWrites?.acknowledged).toBe(report.total.acknowledged);
 
-        const status = await run(home, 'status', '--cluster', lab.clusterFile, '-o', 'json');
-        expect(status.status, status.out).toBe(0);
-        // No run holds the lock.
-        expect(jsonOf(status.out)).toMatchObject({ run: null });
-        const labStatus = await run(home, 'lab', 'status', '-o', 'json');
-        expect(publishedSchema('lab').safeParse(jsonOf(labStatus.out)).error).toBeUndefined();
-      },
-    );
-  },
-);
+      const status = await run(home, 'status', '--cluster', lab.clusterFile, '-o', 'json');
+      expect(status.status, status.out).toBe(0);
+      // No run holds the lock.
+      expect(jsonOf(status.out)).toMatchObject({ run: null });
+      const labStatus = await run(home, 'lab', 'status', '-o', 'json');
+      expect(publishedSchema('lab').safeParse(jsonOf(labStatus.out)).error).toBeUndefined();
+    },
+  );
+});
 
-const recoveries = samplesIn('runs').filter(
-  ([release, name]) =>
-    name.startsWith('recovery-') &&
-    (allCases || (release === 'ba62f26e' && !name.startsWith('recovery-copied'))),
-);
+const recoveries = samplesIn('runs').filter(([, name]) => name.startsWith('recovery-'));
 
 test.each(recoveries)(
   'a killed recovery of %s ends with `resume`, and has all data: %s',
@@ -166,7 +159,6 @@ test.each(recoveries)(
 
 test.each(samplesIn('runs').filter(([, name]) => name.startsWith('restore-')))(
   'a killed restore of %s ends with `resume`, as it was confirmed: %s',
-  long,
   async (release, name) => {
     const { home, lab } = await restoreRun(samplePath(release, 'runs', name));
     const ended = await run(home, 'resume', '-o', 'json');

@@ -1,4 +1,5 @@
 // No command destroys the only copy of an acknowledged write: see "Only copy" in docs/internals/fault-search.md.
+// @module-tag long
 
 import { seedsIn, testSeeds } from '../../support/only-copy/seeded-tests.js';
 

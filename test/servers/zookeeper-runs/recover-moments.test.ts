@@ -1,4 +1,5 @@
 // `recover --before` and `--before-delete`, judged by a model of the tree that kazoo keeps.
+// @module-tag long
 
 import { execFile } from 'node:child_process';
 import { appendFileSync, cpSync, readdirSync } from 'node:fs';
@@ -124,10 +125,8 @@ async function goBack(version: string, seed: number, count: number): Promise<voi
   expect(await differences('zk1', '0x7fffffffffffffff')).toEqual([]);
 }
 
-test(
-  'three moments on 3.4, whose snapshots do not name their end',
-  { tags: ['long'], timeout: 600_000 },
-  () => goBack('3.4', 2, 3),
+test('three moments on 3.4, whose snapshots do not name their end', { timeout: 600_000 }, () =>
+  goBack('3.4', 2, 3),
 );
 
 test.for(['3.4', '3.8', '3.10'])('30 moments on %s', { tags: ['sweep'], timeout: 1_800_000 }, (version) =>

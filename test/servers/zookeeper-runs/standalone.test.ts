@@ -1,4 +1,5 @@
 // A real standalone server, with the files of Kafka's release, becomes an ensemble.
+// @module-tag long
 
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +14,7 @@ import { transportFor } from '../../../src/servers/connections/transport-for.js'
 import { trialTasks } from '../../../src/platforms/zookeeper/tasks/trial-task.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
-import { cases, long, sweep } from '../../support/all-cases.js';
+import { cases, sweep } from '../../support/all-cases.js';
 import { begin, beginKilled, type CommandEnd, run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { statusIn } from '../../support/zookeeper/observer.js';
@@ -111,7 +112,7 @@ test('init accepts it, and it grows with all its data, but only with consent', a
   expect(configurationOf(zk1).startsWith(kafkaFile(zk1, 'tickTime=300\n'))).toBe(true);
 });
 
-describe('further cases', long, () => {
+describe('further cases', () => {
   test.each(['3.4.8', '3.5.9', '3.9.5'])('version %s, without tickTime', sweep, async (version) => {
     await startStandalone(version, '');
     await expectFinished(await run(lab.home, ...grow()), zk1, zk2, zk3);

@@ -1,4 +1,5 @@
 // `npm start` as a person sees it, after the set-up: real servers, the dashboard, and commands to continue with.
+// @module-tag long
 
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';

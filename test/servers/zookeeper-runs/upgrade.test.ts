@@ -29,9 +29,9 @@ let lab: TestLab;
 let load: RunningWriteProbe;
 
 /** Starts the servers and the further clients. Returns what ends them. */
-async function startWith(first: string): Promise<() => Promise<void>> {
+async function startWith(first: string, offered = path): Promise<() => Promise<void>> {
   lab = await testLab(members, [observer], first, 1000);
-  for (const version of path) await offerVersions(lab.lab.directory, [await distributionFor(version)]);
+  for (const version of offered) await offerVersions(lab.lab.directory, [await distributionFor(version)]);
   // As in a usual file of 3.4.
   for (const file of [lab.lab.clusterFile, ...members.map((one) => zooCfgOf(lab.lab, one))])
     await writeFile(
@@ -114,6 +114,16 @@ async function expectNoLostWrite(): Promise<void> {
   expect(load.read().readsMissing).toBe(0);
 }
 
+describe('from 3.8', () => {
+  beforeAll(() => startWith('3.8.6', ['3.8.6', '3.9.7']));
+
+  test('the members and an observer reach 3.9', async () => {
+    finished(await run(lab.home, ...(await upgrade('3.9.x')), '-o', 'json'));
+    await expectAllOn('3.9.7');
+    await expectNoLostWrite();
+  });
+});
+
 describe('from 3.4', long, () => {
   beforeAll(() => startWith('3.4.14'));
 
@@ -165,7 +175,7 @@ describe('from 3.4', long, () => {
   test('no write of the further clients is lost', expectNoLostWrite);
 });
 
-describe('from 3.4 without snapshots', () => {
+describe('from 3.4 without snapshots', long, () => {
   beforeAll(() => startWith('3.4.14'));
 
   test('3.4.14 reaches 3.9 through every required version, despite a failed command and kill -9', async () => {

@@ -76,7 +76,7 @@ describe('the command of the README', { timeout: limitMs }, () => {
     expect(page).toContain(`\n${install}\n`);
   });
 
-  test('installs with npm 12 on Node 24', () => {
+  test('installs with npm 12 on Node 24', long, () => {
     const user = userOfNpm12();
     expect(user.types('node --version; npm --version').stdout).toMatch(/^v24\..*\n12\./);
     expectToInstall(user);
