@@ -36,6 +36,18 @@ async function ask(): Promise<string> {
   return answer.kind === 'answered' ? answer.value : answer.cause;
 }
 
+test.each([
+  [undefined, '400'],
+  ['50', '50'],
+])('with GOGC=%s of the operator, kubectl gets %s', (given, expected) =>
+  withConnections(async () => {
+    vi.stubEnv('GOGC', given);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    loginWith('printf %s "$GOGC"');
+    expect(await ask()).toBe(expected);
+  }),
+);
+
 const printLogin = 'echo "$SUCCESSION_KUBERNETES_LOGIN"';
 
 test('all requests share a token until shortly before its end', () =>

@@ -96,10 +96,12 @@ export class ApiAccess {
   ): Promise<Result> {
     const route = apiRouteOf(config);
     const kubeconfig = login === null ? null : privateFile(login.kubeconfig);
+    // A run starts `kubectl` hundreds of times. With fewer garbage collections of Go, each start takes a third less processor time.
+    const usual = { GOGC: '400', ...process.env };
     if (login === null || kubeconfig === null)
-      return work({ options: placeOptions(this.#place), environment: process.env, route });
+      return work({ options: placeOptions(this.#place), environment: usual, route });
     try {
-      const environment = { ...process.env, [loginVariable]: login.credential };
+      const environment = { ...usual, [loginVariable]: login.credential };
       return await work({ options: placeOptions({ ...this.#place, kubeconfig }), environment, route });
     } finally {
       rmSync(join(kubeconfig, '..'), { recursive: true, force: true });
