@@ -2,6 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import { plainExports } from './scripts/plain-exports.mjs';
 
 /** One replacement on real ZooKeeper servers. Projects start in the order of their names, so it runs beside `unit`. */
 const mainJob = 'test/servers/zookeeper-runs/replace.test.ts';
@@ -32,6 +33,7 @@ const common = {
 };
 /** Without isolation, the next file finds the modules loaded: a third less processor time. */
 const light = { ...common, isolate: false, testTimeout: 60_000, hookTimeout: 60_000 };
+const plugins = [plainExports];
 const real = { ...common, testTimeout: 1_200_000, hookTimeout: 900_000 };
 const withLab = { globalSetup: 'scripts/build-lab.mjs' };
 /** Real servers mostly wait for elections and boots. They start after the light tiers, which need the whole processor. */
@@ -54,10 +56,13 @@ export default defineConfig({
     globalSetup: 'scripts/build.mjs',
     projects: [
       { test: { ...real, name: 'main-job', include: [mainJob] } },
-      { test: { ...light, name: 'unit', include: ['src/**/*.test.ts'] } },
-      { test: { ...light, name: 'model', include: ['test/model/**/*.test.ts'], exclude: [mocking] } },
-      { test: { ...light, name: 'model-isolated', include: [mocking], isolate: true } },
-      { test: { ...light, name: 'shell', include: ['{test/shell,tools}/**/*.test.ts'] } },
+      { plugins, test: { ...light, name: 'unit', include: ['src/**/*.test.ts'] } },
+      {
+        plugins,
+        test: { ...light, name: 'model', include: ['test/model/**/*.test.ts'], exclude: [mocking] },
+      },
+      { plugins, test: { ...light, name: 'model-isolated', include: [mocking], isolate: true } },
+      { plugins, test: { ...light, name: 'shell', include: ['{test/shell,tools}/**/*.test.ts'] } },
       { test: { ...waiting, name: 'servers', env: smallLogs, include: ['test/servers/**/*.test.ts'] } },
       { test: { ...waiting, name: 'hosts', include: ['test/hosts/**/*.test.ts'] } },
       { test: { ...real, ...withLab, name: 'alone', include: alone, fileParallelism: false } },
