@@ -3,9 +3,13 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { backupTasks } from '../../../../src/platforms/zookeeper/tasks/backup/backup-task.js';
 import * as earlierBackups from '../../../../src/platforms/zookeeper/tasks/backup/earlier-backups.js';
+import { liveZookeeper } from '../../../../src/platforms/zookeeper/live-cluster.js';
 import { localTransport } from '../../../../src/remote/local.js';
 import { testTask } from '../../../support/dcos/task-context.js';
+import { planFrom, zookeeperRequest } from '../../../support/run-model/plan-request.js';
 import { fakePlatform, put, runningMember } from '../../../support/zookeeper/fake-host.js';
+
+const restartOfAll = { kind: 'restart', members: [], work: {} } as const;
 
 test('data behind a link to another disk are saved too', async () => {
   const fake = fakePlatform();
@@ -19,6 +23,31 @@ test('data behind a link to another disk are saved too', async () => {
   await task?.perform(context);
   expect(await task?.check(context)).toMatchObject({ kind: 'done', outputs: { backups: { length: 1 } } });
   expect(existsSync(join(home, 'data/succession-backup/run/version-2/log.1'))).toBe(true);
+});
+
+test('the files that the deep check has just scanned are not scanned again', async () => {
+  const fake = fakePlatform();
+  const [first = { id: 1, address: '' }] = fake.cluster.ensemble;
+  runningMember(fake, first.address);
+  const local = localTransport();
+  const run = vi.fn(local.run);
+  const scans = () => run.mock.calls.filter(([, , { stdin }]) => stdin?.startsWith('ScanData')).length;
+  const { platformFor, runTasks } = liveZookeeper(fake.cluster, { ...local, run });
+  const plan = planFrom({ ...zookeeperRequest, current: fake.cluster.ensemble, change: restartOfAll });
+  const { context } = testTask();
+  await platformFor([], plan).examine({ depth: 'every-disk', members: [first.address] }, context.signal);
+  const ofCheck = scans();
+  const backUp = (name: string) =>
+    runTasks({ ...plan, from: [first] }, [])
+      .beforeRun()
+      .find(({ kind }) => kind === 'backup')
+      ?.perform({ ...context, run: name });
+
+  await backUp('1');
+  expect(existsSync(join(fake.home(first.address), 'data/succession-backup/1/version-2/log.1'))).toBe(true);
+  expect(scans()).toBe(ofCheck);
+  await backUp('2');
+  expect(scans()).toBeGreaterThan(ofCheck);
 });
 
 test('the newest log is kept if only the container of the server has zoo.cfg', async () => {
