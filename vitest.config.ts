@@ -17,6 +17,7 @@ const mocking = 'test/model/conformance/mutants.test.ts';
 
 const common = {
   setupFiles: [
+    'test/support/last-begin.ts',
     'src/platforms/registry.ts',
     'test/support/property-seed.ts',
     'test/support/limited-path.ts',

@@ -15,7 +15,7 @@ import { committedFiles, writeStamp } from './tested-commit.mjs';
 
 /**
  * @typedef {object} Limits
- * @property {number} [lastBeginMs] the time since 1970 after which no file begins
+ * @property {number} [lastBeginMs] the time since 1970 after which no file begins: see test/support/last-begin.ts
  * @property {string} [stamp] Vitest stops when the {@link writeStamp} of the checkout is another one
  */
 
@@ -43,6 +43,7 @@ export default class ResultsReporter {
 
   /** @param {import('vitest/node').Vitest} vitest */
   onInit(vitest) {
+    process.env['SUCCESSION_TEST_LIMITS'] = JSON.stringify({ ...this.#limits, vitestPid: process.pid });
     const interrupt = () => void (this.#isInterrupted = true);
     process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
     this.#entityOf = (id) => vitest.state.getReportedEntityById(id);
@@ -60,13 +61,8 @@ export default class ResultsReporter {
     setInterval(() => void this.#look(), 250).unref();
   }
 
-  /**
-   * The worker waits for this before it loads the file. `cancelCurrentRun` would also end the files that are running.
-   *
-   * @param {TestModule} file
-   */
-  async onTestModuleQueued(file) {
-    if (this.#isLate()) await new Promise(() => {});
+  /** @param {TestModule} file */
+  onTestModuleQueued(file) {
     this.#running.set(file.moduleId, { file, worker: this.#sender });
   }
 
@@ -113,24 +109,26 @@ export default class ResultsReporter {
     await this.#recordUncaught();
   }
 
-  #isLate() {
-    return Date.now() > (this.#limits.lastBeginMs ?? Infinity);
-  }
-
   async #look() {
     await this.#recordUncaught();
     const isOrphan = process.ppid !== this.#limits.suitePid;
-    if (isOrphan || (this.#isLate() && this.#running.size === 0)) process.exit(stoppedStatus);
+    const isLate = Date.now() > (this.#limits.lastBeginMs ?? Infinity);
+    if (isOrphan || (isLate && this.#running.size === 0)) process.exit(stoppedStatus);
   }
 
   /** @param {ChildProcess} child */
   #watchWorker(child) {
-    child.on('message', () => void (this.#sender = child));
+    const ownFiles = () =>
+      [...this.#running.values()].flatMap(({ file, worker }) => (worker === child ? [file] : []));
+    child.on('message', (message) => {
+      this.#sender = child;
+      if (message instanceof Object && 'isTooLate' in message)
+        for (const file of ownFiles()) this.#running.delete(file.moduleId);
+    });
     child.on('exit', (status, signal) => {
       const message = `its process has ended with ${signal ?? `status ${status}`}`;
-      for (const { file, worker } of this.#running.values())
-        if (worker === child)
-          void this.#fail(file, [{ message }]).then(() => this.#running.delete(file.moduleId));
+      for (const file of ownFiles())
+        void this.#fail(file, [{ message }]).then(() => this.#running.delete(file.moduleId));
     });
   }
 

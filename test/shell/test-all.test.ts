@@ -18,6 +18,8 @@ const samples = (bodies: Readonly<Record<string, string>>) =>
     Object.entries(bodies).map(([name, body]) => [`${name}.test.ts`, sampleTest(name, body)]),
   );
 const waitsFor = (flag: string) => `test('waits', () => until(() => has('${flag}')));`;
+const outlasts = (ms: number) => `test('outlasts the time', () =>
+    until(() => Date.now() > (JSON.parse(process.env.SUCCESSION_TEST_LIMITS).lastBeginMs ?? 0) + ${ms}));`;
 const failsUnless = (flag: string) =>
   `test('is planted', () => { if (!has('${flag}')) throw new Error('a write is lost'); });`;
 
@@ -188,12 +190,14 @@ test('a failed check stays, and a skipped test leaves its file open', slow, asyn
 });
 
 test('after --minutes no file begins, and the running ones end', slow, async () => {
-  const outlasts = `test('outlasts the time', () =>
-    until(() => Date.now() > (JSON.parse(process.env.SUCCESSION_TEST_LIMITS).lastBeginMs ?? 0) + 1000));`;
-  const project = sampleProject(samples({ a: outlasts, b: outlasts, c: outlasts, d: outlasts }));
+  // Vitest begins with the largest file. While that one still runs, two workers are free for the fourth file.
+  const project = sampleProject(
+    samples({ a: outlasts(5000), b: outlasts(0), c: outlasts(0), d: outlasts(0) }),
+  );
   expect((await project.testAll('--minutes', '0.1', '.test')).status).toBe(3);
   // Vitest has three workers.
   expect(project.begun().length).toBeLessThanOrEqual(3);
+  expect(hasEnded(project, ...project.begun().map((name) => `${name}.test.ts`))).toBe(true);
   expect((await project.testAll()).status).toBe(0);
   expect(project.begun()).toEqual(['a', 'b', 'c', 'd', 'lint', 'types']);
 });

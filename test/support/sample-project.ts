@@ -12,7 +12,7 @@ import { commitAll, git } from './checkout-copy.js';
 const root = join(import.meta.dirname, '../..');
 
 const settings = {
-  setupFiles: join(root, 'test/support/prompt-failures.ts'),
+  setupFiles: ['last-begin.ts', 'prompt-failures.ts'].map((name) => join(root, 'test/support', name)),
   maxWorkers: 3,
   cache: false,
   testTimeout: 60_000,
