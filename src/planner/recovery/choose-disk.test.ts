@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chooseDisk, type ReadDisk } from './choose-disk.js';
+import { chooseDisk, type ReadDisk, recoveryEpoch } from './choose-disk.js';
 import type { DiskHistory } from './disk-history.js';
 
 const history: DiskHistory = { transactions: [], oldest: null, firstOfAll: null, hasSnapshot: true };
@@ -73,6 +73,23 @@ test('it does not choose if a disk with a lower epoch has a later transaction or
   });
 });
 
+const mb = 1024 ** 2;
+
+test.each([
+  ['ten times the data', 10 * mb, mb, '0x400000002', 'chosen'],
+  ['more than that', 10 * mb + 1, mb, '0x400000002', 'in-doubt'],
+  ['1 MB beside nearly nothing', mb, 1000, '0x400000002', 'in-doubt'],
+  ['less than 1 MB', mb - 1, 1000, '0x400000002', 'chosen'],
+  ['far more data, of a time that the best one still has', 50 * mb, 1000, '0x300000064', 'chosen'],
+])('an older disk has %s', (_, bytes, ofBest, oldest, kind) => {
+  const best = disk('zk1', 4, '0x400000002', ofBest, { oldest: BigInt(oldest) });
+  expect(chooseDisk([disk('zk3', 3, '0x300000064', bytes), best]).kind).toBe(kind);
+});
+
+test('the epoch of a recovery is far above that of each lost member', () => {
+  expect(recoveryEpoch(7)).toBe(1007);
+});
+
 test('it does not give up later transactions only because they are not proved', () => {
   const disks = [damaged('zk1', 2, '0x200000009', 'unproved'), disk('zk2', 1, '0x100000009')];
   expect(chooseDisk(disks)).toMatchObject({ sign: 'later-transaction', rival: { host: 'zk1' } });
@@ -100,5 +117,6 @@ test.each([
   ['has a later leader with a slow clock', { transactions: [{ zxid: 0x2_0000_0001n, at: 1 }] }, 'chosen'],
 ])('the best of two small disks %s', (_, own, kind) => {
   const other = disk('zk3', 1, '0x100000009', 1000, { transactions: [{ zxid: 0x1_0000_0009n, at: 5000 }] });
-  expect(chooseDisk([disk('zk1', 2, '0x200000002', 1000, own), other]).kind).toBe(kind);
+  const best = disk('zk1', 2, '0x200000002', 1000, own);
+  expect([chooseDisk([best, other]).kind, chooseDisk([other, best]).kind]).toEqual([kind, kind]);
 });

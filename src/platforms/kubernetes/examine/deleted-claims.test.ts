@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createdAt, podObject, specWith, storedSet } from '../../../../test/support/kubernetes-objects.js';
 import { claimListSchema, podSchema } from '../api/objects.js';
+import * as readSet from '../api/read-set.js';
 import { holdKey } from '../observe/pod-state.js';
-import { deletedClaims } from './deleted-claims.js';
+import { claimFaults, deletedClaims } from './deleted-claims.js';
 
 const deleted = { deletionTimestamp: createdAt };
 const volumes = ['data', 'dumps'].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
@@ -24,3 +25,24 @@ test.each<[string, object, Record<string, object>, number]>([
   });
   expect(deletedClaims(storedSet(), pod, items, 'status')).toHaveLength(count);
 });
+
+const runningPod = podSchema.parse({ ...podObject('zk-0'), spec: { ...specWith(), volumes } });
+
+test('while no server has named its folders, each claim counts', () => {
+  const cluster = storedSet();
+  const unnamed = { ...cluster, found: { ...cluster.found, servers: null } };
+  expect(deletedClaims(unnamed, runningPod, [], 'run')).toHaveLength(2);
+});
+
+test.each([
+  [{ kind: 'answered', value: [] }, 1],
+  [{ kind: 'failed', cause: 'no-answer', reason: '' }, 1],
+  [{ kind: 'failed', cause: 'forbidden', reason: '' }, 0],
+] as const)(
+  'after the answer %j about the claims, a pod has %i reasons not to end',
+  async (answer, count) => {
+    const spy = vi.spyOn(readSet, 'readClaims').mockResolvedValue(answer);
+    onTestFinished(() => spy.mockRestore());
+    expect(await claimFaults(storedSet(), [runningPod], new AbortController().signal)).toHaveLength(count);
+  },
+);

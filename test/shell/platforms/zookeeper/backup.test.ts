@@ -1,8 +1,7 @@
-import { existsSync, readdirSync, renameSync, symlinkSync } from 'node:fs';
+import { existsSync, renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { backupTasks } from '../../../../src/platforms/zookeeper/tasks/backup/backup-task.js';
-import * as earlierBackups from '../../../../src/platforms/zookeeper/tasks/backup/earlier-backups.js';
 import { liveZookeeper } from '../../../../src/platforms/zookeeper/live-cluster.js';
 import { localTransport } from '../../../../src/remote/local.js';
 import { testTask } from '../../../support/dcos/task-context.js';
@@ -67,64 +66,3 @@ test('the newest log is kept if only the container of the server has zoo.cfg', a
   await task?.perform({ ...testTask().context, run: 'run' });
   expect(existsSync(join(home, 'data/succession-backup/run/version-2/log.1'))).toBe(true);
 });
-
-/** Makes the backup of run 2 on a member that has these backups of 10 kB. Returns the result, and the backups that remain. */
-async function backUpBeside(earlier: readonly string[], freeKiB: number, further: readonly string[] = []) {
-  const fake = fakePlatform();
-  const [first = { id: 1, address: '' }] = fake.cluster.ensemble;
-  runningMember(fake, first.address);
-  const home = fake.home(first.address);
-  put(join(home, 'data/version-2/log.1'), 'x'.repeat(4000));
-  for (const run of earlier)
-    put(join(home, 'data/succession-backup', run, 'version-2/log.1'), 'x'.repeat(10_000));
-  for (const path of further) put(join(home, 'data/succession-backup', path), '');
-  const stat = `[ "$1" != -f ] || exec echo ${freeKiB} 99999 1024 999 999 ext4\nexec /usr/bin/stat "$@"`;
-  put(join(home, 'bin/stat'), `#!/bin/sh\n${stat}\n`, 0o755);
-  vi.stubEnv('PATH', `${join(home, 'bin')}:${process.env['PATH']}`);
-  onTestFinished(() => void vi.unstubAllEnvs());
-  const [task] = backupTasks(fake.cluster, localTransport(), { from: [first], down: [] }).beforeRun();
-  const context = { ...testTask().context, run: '2' };
-  await task?.perform(context);
-  return { result: await task?.check(context), kept: readdirSync(join(home, 'data/succession-backup')) };
-}
-
-/** No server runs here. test/servers/zookeeper-runs/only-copy.test.ts asks real ones. */
-function assumeAllContained(): void {
-  const judge = vi
-    .spyOn(earlierBackups, 'judgeEarlierBackups')
-    .mockImplementation(async (...[, , , names]) => ({ contained: names, others: [] }));
-  onTestFinished(() => judge.mockRestore());
-}
-
-test('a backup stays, also on a full disk, unless the served history is shown to contain it', async () => {
-  expect(await backUpBeside(['0', '1'], 1000)).toMatchObject({
-    result: { evidence: [expect.stringContaining('kept the backup of 0 and 1')] },
-    kept: ['0', '1', '2'],
-  });
-  expect(await backUpBeside(['1'], 0)).toMatchObject({ result: { kind: 'refused' }, kept: ['1'] });
-});
-
-test('an earlier backup that takes the space for a new one is deleted, and the evidence says so', async () => {
-  assumeAllContained();
-  expect(await backUpBeside(['1'], 0)).toMatchObject({
-    result: { kind: 'done', evidence: [expect.stringContaining('deleted the backup of 1')] },
-    kept: ['2'],
-  });
-});
-
-test('the new backup stays although a wrong clock has given earlier ones later names', async () => {
-  assumeAllContained();
-  expect(await backUpBeside(['3', '4'], 1000)).toMatchObject({ result: { kind: 'done' }, kept: ['2', '4'] });
-});
-
-test.each(['kept-by-recovery', 'zoo.cfg', 'version-2/currentEpoch'])(
-  'a disk that a recovery has kept, with the file %s, is never deleted',
-  async (sign) => {
-    assumeAllContained();
-    expect((await backUpBeside(['0', '1', '3'], 1000, [`0/${sign}`])).kept).toEqual(['0', '2', '3']);
-    expect(await backUpBeside(['0'], 0, [`0/${sign}`])).toMatchObject({
-      result: { kind: 'refused' },
-      kept: ['0'],
-    });
-  },
-);

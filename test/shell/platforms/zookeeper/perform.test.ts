@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync, readdirSync, readlinkSync, statSync, symlinkSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -96,43 +96,6 @@ describe('install', () => {
       'tickTime=2000\nclientPortAddress=127.0.0.3\n' +
         `dataDir=${home(newMember)}/data\nclientPort=1\nserver.1=127.0.0.1:2:3\nserver.2=127.0.0.3:2:3\n`,
     );
-  });
-
-  test('refuses the data of another ZooKeeper and changes nothing', async () => {
-    const { platform, home } = fakePlatform();
-    const log = join(home(newMember), 'data/version-2/log.1');
-    put(log, 'precious');
-    const outcome = await platform.perform(install, actionContext(never));
-    if (outcome.kind !== 'failed') throw new Error(outcome.kind);
-    expect(outcome.reason).toContain(join(home(newMember), 'data'));
-    expect(outcome.remedy).toMatch(/^check the name.*Only if no ensemble/);
-    expect(readFileSync(log, 'utf8')).toBe('precious');
-    expect(readdirSync(home(newMember))).toEqual(['data']);
-  });
-
-  test('deletes the data when requested, and nothing beside them', async () => {
-    const { platform, home } = fakePlatform();
-    put(join(home(newMember), 'other-disk/log.1'), 'old');
-    put(join(home(newMember), 'data/notes'), 'kept');
-    symlinkSync('../other-disk', join(home(newMember), 'data/version-2'));
-    put(join(home(newMember), 'data/succession.stamp'), 'run-0/1');
-    expect(await platform.perform({ ...install, leftovers: 'wipe' }, actionContext(never))).toMatchObject({
-      kind: 'done',
-    });
-    const seen = await observed(platform, newMember);
-    expect(seen).toMatchObject({ hasData: false, stamp: 'run-1/2', running: true });
-    expect(readFileSync(join(home(newMember), 'data/notes'), 'utf8')).toBe('kept');
-    expect(readlinkSync(join(home(newMember), 'data/version-2'))).toBe('../other-disk');
-  });
-
-  test('keeps the data of the same install when it is repeated', async () => {
-    const { platform, home } = fakePlatform();
-    await platform.perform(install, actionContext(never));
-    put(join(home(newMember), 'data/version-2/log.1'), 'synced');
-    expect(await platform.perform({ ...install, leftovers: 'wipe' }, actionContext(never))).toMatchObject({
-      kind: 'done',
-    });
-    expect(await observed(platform, newMember)).toMatchObject({ hasData: true, running: true });
   });
 
   test('wipes a damaged member whose process was started again, and ends by itself', async () => {

@@ -24,7 +24,7 @@ interface Server {
 }
 
 /** Hosts with a server list in their file, and a process. */
-function modelHosts(servers: Map<Address, Server>, actions: string[]): Platform {
+function modelHosts(servers: Map<Address, Server>, actions: string[], wiped: Set<Address>): Platform {
   const at = (address: Address): Server =>
     servers.get(address) ?? { running: false, enabled: false, id: null, observers: [], stamp: null };
   return {
@@ -51,6 +51,7 @@ function modelHosts(servers: Map<Address, Server>, actions: string[]): Platform 
         const { observers, leftovers, stamp } = action;
         if (leftovers === 'wipe' && server.running && server.stamp !== stamp)
           throw new Error(`${address} runs`);
+        if (leftovers === 'wipe') wiped.add(address);
         const id = observers.find((one) => one.address === address)?.id ?? null;
         const kept = leftovers === 'keep' ? server.stamp : stamp;
         servers.set(address, { running: true, enabled: true, id, observers, stamp: kept });
@@ -64,6 +65,7 @@ function modelHosts(servers: Map<Address, Server>, actions: string[]): Platform 
 interface ObserverTrial extends Trial {
   readonly servers: ReadonlyMap<Address, Server>;
   readonly actions: readonly string[];
+  readonly wiped: ReadonlySet<Address>;
 }
 
 /** A run on three voting members and the observer `first`, with the id 4. */
@@ -78,8 +80,9 @@ async function trialOf(change: Partial<Edits>): Promise<ObserverTrial> {
     ]),
   );
   const actions: string[] = [];
+  const wiped = new Set<Address>();
   const known = observers.map((observer) => ({ ...observer, served: true }));
-  const work = { platform: modelHosts(servers, actions), plan, known, limitMs: 60_000 };
+  const work = { platform: modelHosts(servers, actions, wiped), plan, known, limitMs: 60_000 };
   const trial = await trials.of(plan);
   const { platform } = trial.cluster;
   const simulated = { ...platform };
@@ -96,7 +99,7 @@ async function trialOf(change: Partial<Edits>): Promise<ObserverTrial> {
     afterStage: (stage) => tasksAfterStage(work, stage),
     afterRun: () => [],
   };
-  return Object.assign(trial, { servers, actions });
+  return Object.assign(trial, { servers, actions, wiped });
 }
 
 /** The running observers, and the different lists in the files of running servers. */
@@ -163,5 +166,6 @@ test('a rollback brings the old observer back with its data', async () => {
   trial.onRecord = () => undefined;
   expect(await trial.rollback()).toEqual({ kind: 'finished' });
   expect(trial.actions).toContain(`join ${first}`);
+  expect([...trial.wiped]).toEqual([]);
   expect(found(trial)).toEqual([`4:${first}`, `4:${first}`]);
 });

@@ -3,10 +3,10 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { installLibraries } from '../../../../src/platforms/dcos/actions/install.js';
-import { shellScript } from '../../../../src/remote/shell-file.js';
-import { underFolder } from '../../../support/dcos/fake-host.js';
-import { type MasterShell, masterShell } from '../../../support/dcos/master-shell.js';
+import { installLibraries } from '../../actions/install.js';
+import { shellScript } from '../../../../remote/shell-file.js';
+import { underFolder } from '../../../../../test/support/dcos/fake-host.js';
+import { type MasterShell, masterShell } from '../../../../../test/support/dcos/master-shell.js';
 
 let shell: MasterShell;
 let root: string;
@@ -148,6 +148,13 @@ test('a wipe keeps the files of ZooKeeper and Mesos, and they are no leftovers',
   expect((await run('wipe')).status).toBe(0);
   expect(keptNames()).toEqual([...mesosLogs, 'version-2/snapshot.1']);
   expect(await leftovers()).toEqual([]);
+});
+
+test('a wipe ends if a log of Mesos can’t be moved aside', async () => {
+  master();
+  const failing = 'mv() { case "$*" in *replicated_log*) return 1 ;; esac; command mv "$@"; }';
+  expect((await run(failing, 'wipe')).status).not.toBe(0);
+  expect(existing(movedLogs)).toEqual(movedLogs);
 });
 
 test('wipes of freed disks keep only the logs of Mesos, which nothing has compared', async () => {

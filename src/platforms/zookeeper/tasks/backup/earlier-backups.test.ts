@@ -1,0 +1,72 @@
+import { assert, expect, onTestFinished, test, vi } from 'vitest';
+import {
+  memoryDisk,
+  type Modes,
+  silentDisk,
+  standInDisks,
+  standInSite,
+} from '../../../../../test/support/zookeeper/memory-disks.js';
+import {
+  anew,
+  doubtful,
+  early,
+  lost,
+  served,
+} from '../../../../../test/support/zookeeper/recorded-histories.js';
+import * as servedBackups from '../../../../servers/history/served-backups.js';
+import { judgeEarlierBackups } from './earlier-backups.js';
+
+const histories = { early, served, lost, anew, doubtful, ahead: { ...served, currentEpoch: '4' } };
+
+/** Judges these backups of zk1. `listed`: the lines of the znode with the served backups. */
+function judge(names: readonly string[], listed: readonly string[] = [], modes: Modes = { zk2: 'leader' }) {
+  const backups = [...Object.keys(histories), 'silent'].map((name) => ({
+    name,
+    isKept: false,
+    givenUp: null,
+  }));
+  standInDisks({
+    zk2: memoryDisk('zk2', served),
+    'zk1/silent': silentDisk(memoryDisk('zk1', early, backups)),
+    'zk1/notes': memoryDisk('zk1', {}, backups),
+    ...Object.fromEntries(
+      Object.entries(histories).map(([run, files]) => [`zk1/${run}`, memoryDisk('zk1', files, backups)]),
+    ),
+  });
+  const spy = vi.spyOn(servedBackups, 'readServedBackups').mockResolvedValue(listed);
+  onTestFinished(() => spy.mockRestore());
+  const site = standInSite(modes);
+  const owner = site.ownerOf('zk1');
+  assert(owner !== undefined);
+  return judgeEarlierBackups(site, ['zk1', 'zk2'], owner, names);
+}
+
+test('only backups that the served history contains may go, the oldest first', async () => {
+  expect(await judge(['served', 'lost', 'early', 'early'])).toEqual({
+    contained: ['early', 'served'],
+    others: ['lost'],
+  });
+});
+
+test.each([
+  ['anew', 'has the same zxids of another history'],
+  ['ahead', 'is ahead of the leader'],
+  ['doubtful', 'has a file that is not understood'],
+  ['silent', 'is not read'],
+  ['unlisted', 'is not listed'],
+  ['notes', 'is a folder of the operator'],
+])('the backup %s stays, because it %s', async (run) => {
+  expect(await judge([run])).toEqual({ contained: [], others: [run] });
+});
+
+test('a folder whose name no run can have is not judged', async () => {
+  expect(await judge(['my files'], ['my files zk1'])).toEqual({ contained: [], others: [] });
+});
+
+test('the znode frees a backup of that host whose logs the members have purged', async () => {
+  expect((await judge(['doubtful', 'lost'], ['doubtful zk1', 'lost zk2'])).contained).toEqual(['doubtful']);
+});
+
+test('without a leader, no backup may go', async () => {
+  expect((await judge(['early'], ['early zk1'], { zk2: 'follower' })).contained).toEqual([]);
+});
