@@ -33,11 +33,11 @@ const ballastNodes = 25;
 /** Judges the last of the moments so far. */
 type Judge = (seen: readonly RealMoment[]) => Standing;
 
-/** Runs a scenario with each letter at `127.<subnet>.<run>.<n>`, and removes everything afterwards. */
+/** Runs a scenario with each letter at `127.<subnet>.<run>.<n>`, and leaves only the servers' logs, in the folder `logs`. */
 export async function runScenario(
   scenario: Scenario,
   distribution: Distribution,
-  place: { readonly subnet: number; readonly run: number },
+  place: { readonly subnet: number; readonly run: number; readonly logs: string },
   judge: Judge,
 ): Promise<RealOutcome> {
   const startedAt = performance.now();
@@ -73,7 +73,7 @@ export async function runScenario(
     }
   } finally {
     await sampler.stop();
-    await servers.dispose();
+    await servers.copyLogs(place.logs).finally(() => servers.dispose());
   }
 }
 

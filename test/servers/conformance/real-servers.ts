@@ -1,6 +1,7 @@
 // The servers of a scenario by their letters, and their disks.
 
-import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { copyFile, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Distribution } from '../../../src/lab/processes/zookeeper-distribution.js';
@@ -35,6 +36,8 @@ export interface RealServers {
   isSeed(letter: Letter): boolean;
   /** Whether it runs and does not hang. */
   awake(letter: Letter): boolean;
+  /** Copies the log of each server that has run into this folder, as `A.log` and so on. */
+  copyLogs(folder: string): Promise<void>;
   /** Ends all servers and removes the folders. */
   dispose(): Promise<void>;
 }
@@ -99,6 +102,12 @@ export async function realServers(
     isSeed: (letter) => seeds.has(letter),
     heldBy: (letter) => lists.get(letter) ?? [],
     awake: (letter) => servers.stateOf(addressOf(letter)) === 'running',
+    copyLogs: async (folder) => {
+      for (const letter of lists.keys()) {
+        const log = servers.logOf(addressOf(letter));
+        if (existsSync(log)) await copyFile(log, join(folder, `${letter}.log`));
+      }
+    },
     dispose: servers.stopAll,
   };
 }

@@ -1,6 +1,9 @@
 // The scenarios on real servers, compared with the model and with the recordings.
 // @module-tag long
 
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { beforeAll, describe, test, vi } from 'vitest';
 import { holdSubnet } from '../../../src/lab/processes/subnet.js';
 import { type Distribution, findDistribution } from '../../../src/lab/processes/zookeeper-distribution.js';
@@ -37,18 +40,24 @@ describe('real servers', { concurrent: recording === undefined }, () => {
     const { wanted, exact, family } = version;
     const isRecorded = recorded.length >= (race === true ? 2 : 1);
     const isExcused = (text: string): boolean => isKnown(exact, name, text);
-    test.skipIf(recording === 'missing' && isRecorded)(`${name} on ${wanted}`, async ({ expect }) => {
-      const place = { subnet, run: scenarios.indexOf(scenario) + 1 };
-      const outcome = await runScenario(scenario, await distributionOf(wanted), place, (moments) =>
-        standingOf(moments, scenario, family, isExcused),
-      );
-      if (recording !== undefined) await recordOutcome(exact, scenario, outcome);
-      const unknown = contradictionsOf(outcome, scenario, family).filter((text) => !isExcused(text));
-      // A second run rarely has the same timing, so a failure shows all that was seen.
-      const seen = JSON.stringify(outcome);
-      expect(unknown, seen).toEqual([]);
-      expect(surprisesIn(outcome, scenario, recording === undefined ? recorded : []), seen).toEqual([]);
-    });
+    test.skipIf(recording === 'missing' && isRecorded)(
+      `${name} on ${wanted}`,
+      async ({ expect, onTestFailed }) => {
+        const logs = await mkdtemp(join(tmpdir(), `succession-logs-${name}-`));
+        onTestFailed(() => void process.stderr.write(`The servers' logs of ${name} on ${wanted}: ${logs}\n`));
+        const place = { subnet, run: scenarios.indexOf(scenario) + 1, logs };
+        const outcome = await runScenario(scenario, await distributionOf(wanted), place, (moments) =>
+          standingOf(moments, scenario, family, isExcused),
+        );
+        if (recording !== undefined) await recordOutcome(exact, scenario, outcome);
+        const unknown = contradictionsOf(outcome, scenario, family).filter((text) => !isExcused(text));
+        // A second run rarely has the same timing, so a failure shows all that was seen.
+        const seen = JSON.stringify(outcome);
+        expect(unknown, seen).toEqual([]);
+        expect(surprisesIn(outcome, scenario, recording === undefined ? recorded : []), seen).toEqual([]);
+        await rm(logs, { recursive: true });
+      },
+    );
   }
 });
 

@@ -3,9 +3,11 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { closeSync, openSync } from 'node:fs';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { writeLogSettings } from '../../../src/lab/processes/log-settings.js';
 import { quickJava } from '../../../src/lab/processes/quick-java.js';
 import type { Distribution } from '../../../src/lab/processes/zookeeper-distribution.js';
 import type { Ensemble } from '../../../src/model/ensemble.js';
@@ -20,6 +22,8 @@ const stopLimitMs = 5000;
 export interface LoopbackServers {
   /** The `dataDir` of a server. */
   readonly dataOf: (address: string) => string;
+  /** The file with the log of all starts of a server. */
+  readonly logOf: (address: string) => string;
   /** Writes `myid` and `zoo.cfg` of a stopped server. */
   readonly configure: (
     address: string,
@@ -42,9 +46,11 @@ export async function loopbackServers(
   javaOptions: readonly string[],
 ): Promise<LoopbackServers> {
   const folder = await mkdtemp(join(tmpdir(), 'succession-loopback-'));
+  await writeLogSettings(folder);
   const running = new Map<string, ChildProcess>();
   const paused = new Set<string>();
   const dataOf = (address: string): string => join(folder, address);
+  const logOf = (address: string): string => join(folder, `${address}.log`);
   const kill = async (address: string, signal: NodeJS.Signals): Promise<void> => {
     const child = running.get(address);
     if (child === undefined) return;
@@ -58,6 +64,7 @@ export async function loopbackServers(
   };
   return {
     dataOf,
+    logOf,
     configure: async (address, id, list, settings) => {
       invariant(!running.has(address), `${address} is down when it gets a list`);
       const lines = [
@@ -76,7 +83,13 @@ export async function loopbackServers(
     },
     start: (address) => {
       invariant(!running.has(address), `${address} is down when it is started`);
-      const child = launch(distribution, javaOptions, join(dataOf(address), 'zoo.cfg'));
+      const log = openSync(logOf(address), 'a');
+      const child = launch(distribution, javaOptions, {
+        folder,
+        zooCfg: join(dataOf(address), 'zoo.cfg'),
+        log,
+      });
+      closeSync(log);
       running.set(address, child);
       child.once('exit', () => {
         running.delete(address);
@@ -107,7 +120,11 @@ export async function loopbackServers(
  * it: without sync, 3.8.0 nearly always acknowledges a proposal of its DIFF before NEWLEADER, which a leader ignores.
  * An exact quorum with one outdated server then never starts (ZOOKEEPER-4685).
  */
-function launch(distribution: Distribution, javaOptions: readonly string[], zooCfg: string): ChildProcess {
+function launch(
+  distribution: Distribution,
+  javaOptions: readonly string[],
+  { folder, zooCfg, log }: { readonly folder: string; readonly zooCfg: string; readonly log: number },
+): ChildProcess {
   const server = [
     distribution.java,
     ...javaOptions,
@@ -117,9 +134,9 @@ function launch(distribution: Distribution, javaOptions: readonly string[], zooC
     '-Dzookeeper.jmx.log4j.disable=true',
     '-Dzookeeper.4lw.commands.whitelist=*',
     '-cp',
-    distribution.classPath,
+    `${folder}:${distribution.classPath}`,
     'org.apache.zookeeper.server.quorum.QuorumPeerMain',
     zooCfg,
   ];
-  return spawn('setpriv', ['--pdeathsig', 'KILL', '--', ...server], { stdio: 'ignore' });
+  return spawn('setpriv', ['--pdeathsig', 'KILL', '--', ...server], { stdio: ['ignore', log, log] });
 }
