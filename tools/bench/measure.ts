@@ -1,10 +1,12 @@
 // Measures one change on a new lab of real servers, with three clients that write. Every acknowledged write is
-// verified.
+// verified. After a long gap between writes, the lab's folder stays for a diagnosis.
 
 import { setMaxListeners } from 'node:events';
+import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { duration } from '../../src/model/duration.js';
 import { type Lab, startLab, stopLab, waitServing } from '../../src/lab/processes/lab.js';
 import { findDistribution } from '../../src/lab/processes/zookeeper-distribution.js';
 import { type Address, addressesIn, type Ensemble, idOf, type IdPolicy } from '../../src/model/ensemble.js';
@@ -66,6 +68,9 @@ export interface Figures {
 
 /** No vote is shorter (`FastLeaderElection.finalizeWait`). */
 export const shortGapMs = 200;
+
+/** The lab's `syncLimit`, the shortest of ZooKeeper's timeouts. An election without a timeout takes one or two seconds. */
+const longGapTicks = 5;
 
 /** Never fires. */
 export const { signal }: AbortController = new AbortController();
@@ -159,9 +164,18 @@ export async function measure(
       elections: (await epochOf(lab, allAddresses)) - before,
     };
   } finally {
-    await stopLab(lab.directory, 'remove');
-    await rm(home, { recursive: true, force: true });
+    await stopLab(lab.directory, 'keep');
+    await removeUnlessLongGap(home, longGapTicks * tickMs);
   }
+}
+
+/** Such a gap is rare, and only the servers' logs and the run's journal can explain it. */
+async function removeUnlessLongGap(home: string, longGapMs: number): Promise<void> {
+  const gaps = existsSync(ledgerIn(home)) ? await gapsIn(ledgerIn(home), longGapMs) : [];
+  if (gaps.length === 0) return rm(home, { recursive: true, force: true });
+  for (const { fromMs, toMs } of gaps)
+    process.stderr.write(`No write for ${duration(toMs - fromMs)} from ${new Date(fromMs).toISOString()}.\n`);
+  process.stderr.write(`Kept ${home}: see lab/hosts/*/logs/zookeeper.log and runs/*/journal.jsonl.\n`);
 }
 
 /** The ledger of the write probe of a measurement. */

@@ -43,9 +43,9 @@ export async function compareWorkedExample({
   const run = async (by: keyof Runs, change: Scenario, work: Work): Promise<void> => {
     const figures = await measure(change, distribution, tickMs, withClients(change, work));
     runs[by].push(figures);
-    const { tookMs, withoutWritesMs, note } = figures;
+    const { tookMs, withoutWritesMs, longestGapMs, note } = figures;
     process.stderr.write(
-      `${by}: ${duration(tookMs)}, ${duration(withoutWritesMs)} without writes. ${note}\n`,
+      `${by}: ${duration(tookMs)}, ${duration(withoutWritesMs)} without writes, longest gap ${duration(longestGapMs)}. ${note}\n`,
     );
   };
   const ways = { runbook: byRunbook(plan, scenario), succession: byCommand(plan) };
@@ -101,6 +101,11 @@ function rowsOf({ runbook, succession, idle }: Runs): readonly (readonly string[
     medians(`time without writes (gaps above ${shortGapMs} ms)`, (run) => run.withoutWritesMs, duration),
     medians('longest gap', (run) => run.longestGapMs, duration),
     medians('duration', (run) => run.tookMs, duration),
+    [
+      'longest gap, all runs',
+      ...columns.map((column) => duration(Math.max(...column.map((run) => run.longestGapMs)))),
+      '',
+    ],
     sums('acknowledged writes, all runs', (run) => run.acknowledged),
     sums('lost writes, all runs', (run) => run.lost),
   ];
