@@ -9,6 +9,8 @@ export interface RealMoment {
   /** Servers that reported `Mode: leader` or `Mode: follower`. */
   readonly serving: readonly Letter[];
   readonly leaders: readonly Letter[];
+  /** The epoch of each leader, during a split. Some recordings lack it. */
+  readonly epochs?: Readonly<Record<Letter, number>> | undefined;
   /** Servers that reported `Mode: observer`. They have all data of the leader. */
   readonly observing: readonly Letter[];
   /** Serving members that acknowledged no write sent after the last change. */

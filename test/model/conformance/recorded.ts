@@ -21,17 +21,18 @@ export const recordedVersions = [
 
 const letters = z.string().transform((text) => text.split(''));
 
+const counts = z.record(z.string(), z.number());
+
 const momentSchema = z.object({
   after: z.string(),
   serving: letters,
   leaders: letters,
+  epochs: counts.optional(),
   observing: letters.default([]),
   silent: letters.default([]),
   asleep: letters.default([]),
   restless: z.boolean().default(false),
 });
-
-const counts = z.record(z.string(), z.number());
 
 const recordingSchema: z.ZodType<Recording> = z.record(
   z.string(),
@@ -80,11 +81,21 @@ export async function recordOutcome(
   );
 }
 
-function encodeMoment({ after, serving, leaders, observing, silent, asleep, restless }: RealMoment): object {
+function encodeMoment({
+  after,
+  serving,
+  leaders,
+  epochs,
+  observing,
+  silent,
+  asleep,
+  restless,
+}: RealMoment): object {
   return {
     after,
     serving: serving.join(''),
     leaders: leaders.join(''),
+    epochs,
     ...(observing.length === 0 ? {} : { observing: observing.join('') }),
     ...(silent.length === 0 ? {} : { silent: silent.join('') }),
     ...(asleep.length === 0 ? {} : { asleep: asleep.join('') }),

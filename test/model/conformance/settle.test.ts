@@ -65,6 +65,7 @@ function settled(first: Seen, later: Seen): Promise<RealMoment> {
     get changedAt() {
       return seen() === first ? 0 : changeMs;
     },
+    epochs: {},
     observing: [],
     starting: false,
     serves: (letter: string) => seen().serving.includes(letter),

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sendFourLetterWord } from '../../../src/clients/zookeeper/four-letter.js';
 import { parseServerAnswer } from '../../../src/clients/zookeeper/four-letter-answers.js';
+import { epochOfZxid } from '../../../src/planner/recovery/choose-disk.js';
 import type { RealServers } from './real-servers.js';
 import type { Letter } from '../../model/conformance/scenarios/scenario.js';
 import { parseSocketAddress } from '../../../src/servers/host/socket-address.js';
@@ -26,6 +27,7 @@ type Mode = 'leader' | 'follower' | 'observer';
 export class Sampler {
   readonly #servers: RealServers;
   readonly #modes = new Map<Letter, Mode>();
+  readonly #epochs = new Map<Letter, number>();
   /** Running servers whose Java still starts. */
   readonly #starting = new Map<Letter, Start>();
   /** Since when a running server has not served. */
@@ -49,6 +51,11 @@ export class Sampler {
 
   get leaders(): readonly Letter[] {
     return this.#inModes('leader');
+  }
+
+  /** The epoch of each of the {@link leaders}. */
+  get epochs(): Readonly<Record<Letter, number>> {
+    return Object.fromEntries([...this.#epochs].filter(([letter]) => this.leaders.includes(letter)));
   }
 
   get observing(): readonly Letter[] {
@@ -112,7 +119,8 @@ export class Sampler {
     else this.#followStart(letter, parsed?.kind === 'parsed');
     // The server was killed or stopped in the meantime. Its earlier answer is outdated.
     if (parsed?.kind !== 'parsed' || !this.#servers.awake(letter)) return null;
-    const { mode } = parsed.value;
+    const { mode, zxid } = parsed.value;
+    this.#epochs.set(letter, epochOfZxid(zxid));
     return mode === 'standalone' ? null : mode;
   }
 

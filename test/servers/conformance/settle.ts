@@ -131,6 +131,7 @@ function momentOf(stage: Watched, { after }: Expectation): RealMoment {
     after,
     serving: sampler.serving,
     leaders: sampler.leaders,
+    ...(sampler.leaders.length > 1 && { epochs: sampler.epochs }),
     observing: sampler.observing,
     silent: silentOf(stage),
     asleep: idleOf(stage).filter((letter) => lookedMs(sampler, letter) + joiningMs > quietMs),

@@ -1,6 +1,6 @@
 // The outcomes of a scenario that the model allows.
 
-import { membersOf, type ServerSet } from '../../../../src/model/bit-set.js';
+import { has, membersOf, type ServerSet } from '../../../../src/model/bit-set.js';
 import type { ZooKeeperFamily } from '../../../../src/model/family.js';
 import { invariant, at } from '../../../../src/model/invariant.js';
 import { applyEvent, compiledAtStart, type CompiledSchedule } from './model-events.js';
@@ -61,7 +61,8 @@ function endMoment(
       settled === undefined ||
       (servingIn(world) === setOf(settled.serving) && leadersIn(world) === setOf(settled.leaders)),
   );
-  const last = fitting.length > 0 ? fitting : resting;
+  const last =
+    fitting.length > 0 ? fitting.map((world) => withSeenEpochs(addresses, world, settled?.epochs)) : resting;
   const hasLeader = last.every(({ sides }) => sides.length > 0);
   return {
     moment: {
@@ -75,6 +76,26 @@ function endMoment(
     setting: hasLeader ? { ...setting, seeded: setting.seeded | setting.observing } : setting,
     worlds: distinctWorlds(last.map((world) => written(world, index, setting.observing))),
   };
+}
+
+/**
+ * A leader that is elected again before it serves uses up an epoch, which the model does not count. That matters after a
+ * split: the members of the side with the later epoch refuse the other leader. So the epochs of the two sides get the
+ * distance that their leaders reported.
+ */
+function withSeenEpochs(addresses: readonly Letter[], world: World, epochs: RealMoment['epochs']): World {
+  if (epochs === undefined) return world;
+  const sides = world.sides.map(({ leader, group }) => {
+    const seen = epochs[at(addresses, leader)];
+    invariant(seen !== undefined, `the leader ${at(addresses, leader)} has reported its epoch`);
+    return { group, seen, counted: at(world.disks, leader).epoch };
+  });
+  const offset = Math.max(...sides.map(({ seen, counted }) => counted - seen));
+  const disks = world.disks.map((disk, server) => {
+    const side = sides.find(({ group }) => has(group, server));
+    return side === undefined ? disk : { ...disk, epoch: side.seen + offset };
+  });
+  return { ...world, disks };
 }
 
 function leadersIn({ sides }: World): ServerSet {

@@ -12,6 +12,8 @@ const duringExpansion: readonly Scenario[] = [
     about:
       'both new members run; the old leader crashes after the first update, and comes back on its old list',
     leader: 3,
+    // If C needs long to start, B repeats its vote less often than C gives up as leader, and there is no split.
+    race: true,
     events: steps('install D', 'install E', 'update A', 'crash C + start C', 'update B', 'update C'),
   },
   {
