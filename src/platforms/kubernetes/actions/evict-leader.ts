@@ -26,7 +26,7 @@ export async function evictLeader(
   if (refusal !== null) return refusal;
   await endServer(work);
   await withLimit({ limitMs: electionLimitMs, stop: context.signal }, ({ signal }) =>
-    awaitSuccessor(hosts.reach, successors, signal),
+    awaitSuccessor(hosts.reach, successors, 'restarting', signal),
   );
   // The kubelet updates the pod while its container starts again. If that happens during an eviction, the API server refuses
   // although the budget allows it (eviction.go in Kubernetes). After `unknown`, the run observes again and repeats the step.

@@ -127,7 +127,7 @@ async function send(
   const scriptEnded = new AbortController();
   const [result] = await Promise.all([
     transport.run(host.dial, text, { input: open, timeoutMs, signal }).finally(() => scriptEnded.abort()),
-    awaitSuccessor(clientReach(cluster), successors, scriptEnded.signal).finally(() => open.end()),
+    awaitSuccessor(clientReach(cluster), successors, 'held', scriptEnded.signal).finally(() => open.end()),
   ]);
   return result;
 }
