@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import * as z from 'zod';
 import { approvalScopes } from '../engine/contract/approvals.js';
 import { withSyncTime } from '../engine/contract/settings.js';
-import type { ClusterSnapshot } from '../engine/observe/cluster-snapshot.js';
+import { longestSyncMs } from '../engine/observe/cluster-snapshot.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator, Planned } from './operator.js';
 import { changeFields } from './planning/change-request.js';
@@ -92,11 +92,4 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
     });
     return concludeRun(context, folder, end);
   });
-}
-
-/** The longest time that a member gives a follower to copy the data. Null when no host reports it. */
-function longestSyncMs(snapshot: ClusterSnapshot | null): number | null {
-  const hosts = [...(snapshot?.hosts.values() ?? [])];
-  const times = hosts.flatMap((host) => (host.kind === 'observed' ? (host.syncTimeMs ?? []) : []));
-  return times.length === 0 ? null : Math.max(...times);
 }

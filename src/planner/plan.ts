@@ -347,6 +347,8 @@ export const planSchema = z.object({
   duration: z.object({ totalMs: z.number().min(0), soakMs: z.number().min(0) }).optional(),
   /** The size that the members reported, which the times depend on. Absent: the times are those of a small ensemble. */
   size: dataSizeSchema.optional(),
+  /** The longest `initLimit` × `tickTime` that a member had, in ms. Absent: not known. */
+  syncTimeMs: z.number().min(0).optional(),
   proof: proofSchema,
   expected: expectedSchema,
   alternatives: z.array(alternativeSchema).readonly(),

@@ -128,3 +128,10 @@ export function reconfigurableHost({ services, hosts }: ClusterSnapshot): Addres
   );
   return byFile?.address ?? byAnswer?.address ?? null;
 }
+
+/** The longest time that a member gives a follower to copy the data. Null when no host reports it. */
+export function longestSyncMs(snapshot: ClusterSnapshot | null): number | null {
+  const hosts = [...(snapshot?.hosts.values() ?? [])];
+  const times = hosts.flatMap((host) => (host.kind === 'observed' ? (host.syncTimeMs ?? []) : []));
+  return times.length === 0 ? null : Math.max(...times);
+}

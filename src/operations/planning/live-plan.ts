@@ -1,7 +1,7 @@
 // Plans the change that a request names, for a running cluster or for members that the request lists.
 
 import { notReady } from '../../engine/contract/host-problem.js';
-import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
+import { type ClusterSnapshot, longestSyncMs } from '../../engine/observe/cluster-snapshot.js';
 import type { PassedCheck } from '../../engine/observe/preflight.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
@@ -121,7 +121,9 @@ async function planChecked(
     measured,
     listed,
   );
-  const plan = withObservedSize(forSmallTree, snapshot?.services.values() ?? [], measured);
+  const sized = withObservedSize(forSmallTree, snapshot?.services.values() ?? [], measured);
+  const syncTimeMs = longestSyncMs(snapshot);
+  const plan = syncTimeMs === null ? sized : { ...sized, syncTimeMs };
   const unexplained = unexplainedSilence(request, live);
   const assumesHealth = unexplained.length + closed.length > 0;
   const notes = [

@@ -36,7 +36,13 @@ import { clientsSection, handoverBlocks } from './client-wording.js';
 import { refusedNote } from '../../planner/wording.js';
 import { stepsByTolerance } from './step-tolerance.js';
 import { namedSteps } from './step-wording.js';
-import { gapTime, longestWriteGapNote, mesosSentences, soakSentences } from './time-wording.js';
+import {
+  failedElectionSentences,
+  gapTime,
+  longestWriteGapNote,
+  mesosSentences,
+  soakSentences,
+} from './time-wording.js';
 import { risksOf } from './risks.js';
 import { aboutTime, type MeasuredTimes, sourceWords, timetable } from './timetable.js';
 import {
@@ -222,6 +228,7 @@ function serviceAnswer(plan: Plan): Answer {
   const { steps, stopped } = stepsByTolerance(plan);
   const writes = [
     `Expect about ${secondsWords(unavailableMs)} without writes in ${countWords(elections, 'election')}${refusedNote(plan.expected)}, ${unavailableBasis(plan)}${longestWriteGapNote(plan)}.`,
+    ...failedElectionSentences(plan),
     ...mesosSentences(plan, 'full'),
   ].join(' ');
   if (stopped.length > 0)

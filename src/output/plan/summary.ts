@@ -13,7 +13,7 @@ import { confirmedRiskText } from './confirmed-risk-text.js';
 import { refusedNote } from '../../planner/wording.js';
 import { stepsByTolerance } from './step-tolerance.js';
 import { namedSteps } from './step-wording.js';
-import { longestWriteGapNote, mesosSentences, soakNote } from './time-wording.js';
+import { failedElectionSentences, longestWriteGapNote, mesosSentences, soakNote } from './time-wording.js';
 import { refusalBlocks, remediesOf } from './refusal.js';
 import { aboutTime, type MeasuredTimes, timetable } from './timetable.js';
 import { assumedLeaderOf, assumedLeaderSentences } from './assumed-leader.js';
@@ -119,6 +119,7 @@ export function plannedBlocks(
     settingsTable(plan, rows) ?? stageTable(plan, isSummary ? summaryHeading(plan) : 'change', rows),
     list([
       `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${isSummary ? '' : refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
+      ...(isSummary ? [] : failedElectionSentences(plan)),
       ...(hasMesos ? mesos : disconnectionSentences(plan)),
       ...(isSummary ? shortcutSentences(plan) : []),
       `Duration: ${aboutTime(times.totalMs)}${soakNote(times.soakMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}${sizeNote(plan)}`,

@@ -57,3 +57,9 @@ test('the JSON of a plan has its duration and its soak', () => {
   expect(withDuration({ ...withDuration(plan), plannedTasks }).duration?.soakMs).toBe(0);
   expect(withDuration(plain)).toEqual(plain);
 });
+
+test.each(Object.entries(views))('the %s names the wait of a leader without a quorum', (_, view) => {
+  expect(view({ ...plain, syncTimeMs: 30_000 })).toContain('another 30 s (initLimit × tickTime)');
+  expect(view(plain)).toContain('another initLimit × tickTime');
+  expect(view({ ...plain, expected: { ...plain.expected, elections: 0 } })).not.toContain('initLimit');
+});

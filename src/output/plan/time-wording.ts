@@ -1,4 +1,4 @@
-// Words for the time without a leading Mesos master and for the soak, the same in every view of a plan.
+// Words for the times without writes and without a leading Mesos master, and for the soak, the same in every view of a plan.
 
 import { countWords, secondsWords } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
@@ -16,6 +16,14 @@ export function longestWriteGapNote(plan: Plan): string {
   if (traitsOf(plan.platform).supervised === null) return '';
   const ms = longestWriteGapMs(planTimeline(plan));
   return ms < plan.expected.unavailableMs ? `; longest gap ${secondsWords(ms)}` : '';
+}
+
+/** The risk of a leader that never serves (M.11 in docs/internals/joining-rules.md). Empty without an election. */
+export function failedElectionSentences({ expected, syncTimeMs }: Plan): readonly string[] {
+  if (expected.elections === 0) return [];
+  const limit = 'initLimit × tickTime';
+  const time = syncTimeMs === undefined ? limit : `${gapTime(syncTimeMs)} (${limit})`;
+  return [`Rarely, an elected leader gets no quorum, and writes pause for another ${time}.`];
 }
 
 /** How long Mesos has no leader. `short`: an item of a list, with the expected case only. Empty if the plan has no such figure. */

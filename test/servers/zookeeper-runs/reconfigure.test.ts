@@ -48,6 +48,7 @@ function cluster(): string {
 async function apply(...change: readonly string[]): Promise<readonly string[]> {
   const plan = await run(home, 'plan', '--cluster', cluster(), ...change, '-o', 'json');
   expect(plan.status, plan.err).toBe(0);
+  expect(JSON.parse(plan.out)).toHaveProperty('syncTimeMs', expect.any(Number));
   const file = join(home, 'plan.json');
   await writeFile(file, plan.out);
   return ['apply', file, '--cluster', cluster(), '--yes', '-o', 'json'];
