@@ -8,7 +8,8 @@ import type { RealMoment, RealOutcome } from './outcome.js';
 import { scenarios } from './scenarios/scenarios.js';
 
 /**
- * A run on 3.8.0, on an overloaded machine. C was elected for epoch 2, but needed more than `syncLimit` to start. B left it
+ * A run on 3.8.0, on an overloaded machine, in which B was cut off just before the crash.
+ * C was elected for epoch 2, but needed more than `syncLimit` to start. B left it
  * ("Read timed out"), and elected it again. After their updates, both logged "Leaders epoch, 2 is less than accepted epoch, 3".
  */
 const recorded: RealOutcome = {
