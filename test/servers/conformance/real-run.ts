@@ -73,7 +73,8 @@ export async function runScenario(
     }
   } finally {
     await sampler.stop();
-    await servers.copyLogs(place.logs).finally(() => servers.dispose());
+    await servers.copyLogs(place.logs);
+    await servers.dispose();
   }
 }
 
