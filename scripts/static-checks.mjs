@@ -38,8 +38,10 @@ export async function runChecks(list) {
 export function runCheck([name, [program = '', ...args]]) {
   const ofNpm = join(root, 'node_modules', '.bin', program);
   const path = program === 'node' ? process.execPath : existsSync(ofNpm) ? ofNpm : program;
+  // The compiler and the linter are Go programs. With fewer garbage collections, they take a fifth less time.
+  const env = { GOGC: '400', GOMEMLIMIT: '4GiB', ...process.env };
   return new Promise((resolve) => {
-    execFile(path, args, { cwd: root, maxBuffer: Infinity }, (error, stdout, stderr) => {
+    execFile(path, args, { cwd: root, env, maxBuffer: Infinity }, (error, stdout, stderr) => {
       const output = stdout + stderr;
       if (output !== '') process.stderr.write(`--- ${name}\n${output}`);
       resolve({ isFailed: error !== null, output });
