@@ -46,7 +46,7 @@ export async function testAll(args) {
 }
 
 /** @param {ReturnType<typeof optionsOf>} options */
-async function runAndJudge({ minutes, shard, paths, merged }) {
+async function runAndJudge({ minutes, shard, paths, merged, again }) {
   refuseUncommitted();
   await becomeOnlyCall();
   // They would choose other cases, or write the expected results.
@@ -75,7 +75,7 @@ async function runAndJudge({ minutes, shard, paths, merged }) {
   const doubt = hasChanged()
     ? 'A file of the checkout has changed, so no later result was kept.'
     : whyNoCommit();
-  const { status, sentence } = verdictOf(standings, part, failures, doubt);
+  const { status, sentence } = verdictOf(standings, part, failures, doubt, again);
   process.stdout.write(`${reportOf(standings, failures)}${sentence}\n`);
   return status;
 }
@@ -162,8 +162,9 @@ function reportOf(standings, failures) {
  * @param {readonly Item[]} part
  * @param {readonly string[]} failures those of Vitest itself
  * @param {string | null} doubt why the checkout is no longer that of the commit
+ * @param {string} again the command that continues this part
  */
-function verdictOf(standings, part, failures, doubt) {
+function verdictOf(standings, part, failures, doubt, again) {
   const failed = standings.filter(({ state }) => state === 'failed');
   const open = standings.filter(({ state }) => state === 'open');
   const passed = standings.length - failed.length - open.length;
@@ -175,7 +176,7 @@ function verdictOf(standings, part, failures, doubt) {
   if (next !== undefined)
     return {
       status: exitStatus.incomplete,
-      sentence: `INCOMPLETE. ${counts} One of them is ${next.name}. To continue: npm run test:all`,
+      sentence: `INCOMPLETE. ${counts} One of them is ${next.name}. To continue: ${again}`,
     };
   return open.length > 0
     ? { status: exitStatus.partPassed, sentence: `ONLY THIS PART HAS PASSED. ${counts}` }
@@ -206,7 +207,10 @@ function optionsOf(args) {
     if (values.merge && (positionals.length === 0 || (values.minutes ?? values.shard) !== undefined))
       throw new Error('--merge needs folders, and no other option.');
     const [paths, merged] = values.merge ? [[], positionals] : [positionals, []];
-    return { minutes, shard: { index, count }, paths, merged };
+    const again = ['npm run test:all', ...(values.merge || args.length === 0 ? [] : ['--', ...args])].join(
+      ' ',
+    );
+    return { minutes, shard: { index, count }, paths, merged, again };
   } catch (error) {
     throw new Error(`${error instanceof Error ? error.message : String(error)}\n\n${usage}`, {
       cause: error,

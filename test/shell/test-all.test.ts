@@ -194,7 +194,10 @@ test('after --minutes no file begins, and the running ones end', slow, async () 
   const project = sampleProject(
     samples({ a: outlasts(5000), b: outlasts(0), c: outlasts(0), d: outlasts(0) }),
   );
-  expect((await project.testAll('--minutes', '0.1', '.test')).status).toBe(3);
+  expect(await project.testAll('--minutes', '0.1', '.test')).toMatchObject({
+    status: 3,
+    output: containing('To continue: npm run test:all -- --minutes 0.1 .test\n'),
+  });
   // Vitest has three workers.
   expect(project.begun().length).toBeLessThanOrEqual(3);
   expect(hasEnded(project, ...project.begun().map((name) => `${name}.test.ts`))).toBe(true);
