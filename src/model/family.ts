@@ -50,6 +50,14 @@ export function hasRollingChangeBug(version: string): boolean {
 }
 
 /**
+ * Whether a leader that never serves can cost acknowledged writes: 3.5.10, 3.6.3 to 3.8.4, 3.9.0 and 3.9.1 (M.8 in
+ * docs/internals/joining-rules.md). A version such as `3.8` can be one of them.
+ */
+export function hasFalseStartBug(version: string): boolean {
+  return /^3\.(?:[5-9](?![.\d])|5\.10|6\.[34]|7\.\d|8\.[0-4]|9\.[01])(?!\d)/.test(version);
+}
+
+/**
  * Whether a server resolves the name of a peer again after its start. 3.4.6 and earlier, and 3.5.0, never do
  * (ZOOKEEPER-1506). 3.5.1 to 3.5.3 do for an election, but not to reach the leader (`Learner.findLeader`).
  */

@@ -1,5 +1,6 @@
 // Words for the times without writes and without a leading Mesos master, and for the soak, the same in every view of a plan.
 
+import { hasFalseStartBug } from '../../model/family.js';
 import { countWords, secondsWords } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -19,11 +20,14 @@ export function longestWriteGapNote(plan: Plan): string {
 }
 
 /** The risk of a leader that never serves (M.11 in docs/internals/joining-rules.md). Empty without an election. */
-export function failedElectionSentences({ expected, syncTimeMs }: Plan): readonly string[] {
+export function failedElectionSentences({ expected, syncTimeMs, zookeeper }: Plan): readonly string[] {
   if (expected.elections === 0) return [];
   const limit = 'initLimit × tickTime';
   const time = syncTimeMs === undefined ? limit : `${gapTime(syncTimeMs)} (${limit})`;
-  return [`Rarely, an elected leader gets no quorum, and writes pause for another ${time}.`];
+  const loss = hasFalseStartBug(zookeeper)
+    ? ` ZooKeeper ${zookeeper} can then lose the last writes (ZOOKEEPER-4685), which the proof does not cover.`
+    : '';
+  return [`Rarely, an elected leader gets no quorum, and writes pause for another ${time}.${loss}`];
 }
 
 /** How long Mesos has no leader. `short`: an item of a list, with the expected case only. Empty if the plan has no such figure. */
