@@ -124,7 +124,7 @@ test.each<[string, string[], string | null, string | null, string?, boolean?]>([
 });
 
 test('a disk is compared with the members of the present stage, and those with other data are never freed', () => {
-  const ofRun = { stages: [{ number: 1 }, { number: 2 }], ...differs('zk1') };
+  const ofRun = { stages: [{ number: 2 }], ...differs('zk1') };
   const [, state] = inSecondStage({ ensemble: list(1, 2, 5) }, ofRun);
   expect(diskRulesOf(state, ['zk2'])).toEqual({
     members: ['zk1', 'zk2', 'zk4', 'zk5'],

@@ -113,11 +113,11 @@ test.each<[string, Files, Files | 'bad-files' | 'not-judged']>([
   ],
   [
     'a dataDir with the backup of a run',
-    below('data', { ...ours, ...below('succession-backup/r/version-2', early) }),
+    below('data', { ...ours, ...below('succession-backup/r/version-2', lost) }),
     served,
   ],
   ['only the backup of a run', below('succession-backup/r/version-2', early), early],
-  ['a dataDir with an old copy', below('data', { ...ours, ...below('version-2.old', early) }), served],
+  ['a dataDir with an old copy', below('data', { ...ours, ...below('version-2.old', lost) }), served],
   [
     'the snapshots of two servers',
     { ...below('zk1', ours), ...below('zk2/version-2', only(early, 'snap')) },

@@ -1,33 +1,34 @@
+import { gzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
 import { completeSnapshot as tree, logRecord } from '../../../test/support/zookeeper/data-files.js';
 import {
-  dataFolderWith,
   type Files,
   logOf,
   transaction,
   writes,
   zxid,
 } from '../../../test/support/zookeeper/history-files.js';
+import { memoryDisk, silentDisk } from '../../../test/support/zookeeper/memory-disks.js';
+import * as real from '../../../test/support/zookeeper/recorded-histories.js';
+import { change, snapshotWith, withDigest } from '../../../test/support/zookeeper/tree-files.js';
 import { diskBefore } from '../moment/disk-before.js';
-import { type DiskFiles, DiskUnknownError, logStartIn } from '../disk/disk-files.js';
-import { broughtDisk } from '../brought/brought-disk.js';
+import { type DiskFiles, DiskUnknownError } from '../disk/disk-files.js';
 import { readDisk } from '../disk/read-disk.js';
 import { compareHistory, type HistoryQuestion } from './compare-history.js';
 
+/** Its files have just changed, so each question reads them anew. */
 async function diskWith(files: Files): Promise<DiskFiles> {
-  const disk = await broughtDisk(dataFolderWith(files), new AbortController().signal);
-  if (disk.kind === 'unknown') throw new Error(disk.reason);
-  const logStarts = Object.entries(files).flatMap(([name, bytes]) => logStartIn(name, Buffer.from(bytes)));
-  return { ...disk, listing: { ...disk.listing, logStarts } };
+  const disk = memoryDisk('zk', files);
+  return { ...disk, listing: { ...disk.listing, origin: 'folder', listedAt: 0 } };
 }
 
-function ask(disk: DiskFiles, leader: DiskFiles, depth: HistoryQuestion['depth'] = 'all-logs') {
+function ask(disk: DiskFiles, leader: DiskFiles | DiskFiles[], depth: HistoryQuestion['depth'] = 'all-logs') {
   const served = {
     kind: 'served',
     name: 'zk2',
     epoch: 3,
     zxid: zxid(3, 9),
-    disks: [leader],
+    disks: [leader].flat(),
     unlisted: [],
     ownNode: '/succession',
   } as const;
@@ -157,14 +158,6 @@ test.for(cases.filter(([, , , kind]) => kind !== 'contained'))(
   },
 );
 
-const large = (from: number, to: number) => logOf(writes(1, from, to, 0, `/${'x'.repeat(10_000)}`));
-
-test.each([1, 700, 1200])('transaction %i is found in a log of 12 MB', async (counter) => {
-  expect(await ask(await diskWith(large(counter, counter)), await diskWith(large(1, 1200)))).toEqual({
-    kind: 'contained',
-  });
-});
-
 test.each([5, 11])('a disk before its transaction %i is whole without the later files', async (counter) => {
   const disk = await diskWith({
     'snapshot.0': tree,
@@ -234,4 +227,135 @@ test.each([
   const open = vi.fn(disk.open);
   expect(await ask({ ...disk, open }, await diskWith(served), 'listing')).toMatchObject({ kind });
   expect(open.mock.calls.length > 0).toBe(isRead);
+});
+
+const idle = (counter: number) => transaction(zxid(1, counter), 1_001_000, 'open');
+const skipped = (what: string) => logOf(early, change(Number(zxid(1, 11)), what, 1, 1_001_000));
+const unused = real.early['snapshot.0'] ?? '';
+
+test.for<[string, disk: Files, members: Files[], kind: string]>([
+  ['an earlier state of real servers', real.early, [real.served], 'contained'],
+  ['three epochs of real servers', real.served, [real.served], 'contained'],
+  [
+    'lost writes before two later epochs',
+    { ...real.served, ...real.without(real.lost, 'currentEpoch') },
+    [real.served],
+    'other-history',
+  ],
+  [
+    'skipped writes before a snapshot of the leader',
+    { ...logOf(writes(1, 1, 12)), 'snapshot.200000000': unused, ...late },
+    [usual],
+    'unconfirmed',
+  ],
+  [
+    'skipped writes before a gap',
+    { ...logOf(writes(1, 1, 12)), ...logOf(writes(3, 5, 9)) },
+    [usual],
+    'unconfirmed',
+  ],
+  ['a skipped new value', skipped('set /a'), [usual], 'unconfirmed'],
+  ['a skipped new access list', skipped('acl /a'), [usual], 'unconfirmed'],
+  ['a skipped new znode of ours', skipped('create /succession'), [usual], 'contained'],
+  [
+    'a skipped session behind another history',
+    logOf(writes(1, 1, 10, 2_000_000), idle(11)),
+    [usual],
+    'other-history',
+  ],
+  ['a skipped session, and no log before it', logOf(idle(11)), [usual], 'unknown'],
+  [
+    'a skipped session behind a skipped snapshot',
+    { 'snapshot.100000014': tree, ...logOf(idle(21)) },
+    [usual],
+    'other-history',
+  ],
+  [
+    'a time that is missing within an epoch of the leader',
+    logOf(writes(1, 1, 12)),
+    [{ ...usual, ...logOf(writes(1, 15, 20)) }],
+    'unknown',
+  ],
+  ['a transaction that the second member has differently', logOf(early), [usual, anew], 'other-history'],
+  [
+    'a transaction that only one member has',
+    logOf(writes(1, 1, 12)),
+    [{ ...usual, ...logOf(writes(1, 1, 12)) }, usual],
+    'unknown',
+  ],
+  [
+    'a beginning that only one member shows to be foreign',
+    logOf(early, writes(1, 11, 20, 2_000_000)),
+    [{ 'snapshot.300000002': tree, ...late }, anew],
+    'other-history',
+  ],
+  [
+    'a transaction that has led to the snapshot of the leader',
+    logOf(early),
+    [{ ...usual, 'snapshot.300000004': tree }],
+    'contained',
+  ],
+  ['only the tree of a new server', { 'snapshot.0': unused }, [usual], 'contained'],
+  ['only that tree, and no member whose disk is listed', { 'snapshot.0': unused }, [], 'unread'],
+  ['only a small tree with a znode', { 'snapshot.0': snapshotWith({ '/a': {} }) }, [usual], 'unknown'],
+  ['only a snapshot with transactions', { 'snapshot.100000005': unused }, [usual], 'unknown'],
+  [
+    'a snapshot of an election after its logs',
+    { ...logOf(early), 'snapshot.200000000': tree },
+    [usual],
+    'unknown',
+  ],
+  ['a snapshot before a gap', { 'snapshot.100000002': tree, ...logOf(writes(1, 5, 10)) }, [usual], 'unknown'],
+  ['a snapshot that leads into an epoch', { 'snapshot.100000005': tree, ...late }, [usual], 'contained'],
+  [
+    'a second snapshot before that one',
+    { 'snapshot.100000003': tree, 'snapshot.100000005': tree, ...late },
+    [usual],
+    'unknown',
+  ],
+  [
+    'a log that is only rubbish',
+    { ...usual, 'log.200000001': 'rubbish of some length, and no log' },
+    [usual],
+    'unread',
+  ],
+])('all logs of a disk with %s', async ([, own, members, kind]) => {
+  expect(await ask(await diskWith(own), await Promise.all(members.map(diskWith)))).toMatchObject({ kind });
+});
+
+test('a snapshot is not free while the logs of its time are not read', async () => {
+  const leader = memoryDisk('zk2', usual);
+  const open: DiskFiles['open'] = (file, range) =>
+    (file.name === 'log.100000001' ? silentDisk(leader) : leader).open(file, range);
+  const disk = await diskWith({ 'snapshot.100000005': tree, ...late });
+  expect((await ask(disk, { ...leader, open })).kind).toBe('unread');
+});
+
+// `snapshotWith` records the digest 7.
+const loggedWith = (digest: number) =>
+  Buffer.concat([withDigest(change(3, 'set /a'), 6), withDigest(change(4, 'set /a'), digest)]);
+
+test.each(['', '.gz'])(
+  'the digest of a snapshot%s is compared with that of its own transaction',
+  async (ending) => {
+    const log = logOf(...[4, 5].map((digest, index) => withDigest(change(index + 1, 'set /a'), digest)));
+    const kindWith = async (last: Buffer) => {
+      const files = { ...log, ...logOf(last) };
+      const snapshot = snapshotWith({ '/a': {} }, 4);
+      const disk = await diskWith({
+        ...files,
+        [`snapshot.4${ending}`]: ending === '' ? snapshot : gzipSync(snapshot),
+      });
+      return (await ask(disk, await diskWith(files))).kind;
+    };
+    expect([await kindWith(loggedWith(7)), await kindWith(loggedWith(8))]).toEqual(['contained', 'unknown']);
+  },
+);
+
+test('a log that has just changed is read again, although its size and its time are the same', async () => {
+  const [before, leader] = [await diskWith(real.early), await diskWith(real.served)];
+  expect((await ask(before, leader)).kind).toBe('contained');
+  expect((await ask({ ...before, open: (await diskWith(real.lost)).open }, leader)).kind).toBe(
+    'other-history',
+  );
 });

@@ -110,13 +110,14 @@ test.each([
   },
 );
 
+const backups = (...marks: (string | null)[]) =>
+  marks.map((givenUp) => ({ name: 'disk-1', isKept: true, givenUp }));
+
 test('a history that was given up needs no second consent while the member has it only in its old logs', async () => {
   const joined = { ...served, ...lost, 'log.200000001': served['log.200000001'] ?? '', currentEpoch: '3' };
   const first = await fateOf(joined, { rules: consent });
   assert(first.kind === 'keep');
   expect(first.kept).toMatchObject({ history: 'other', before: '0x10000000d' });
-  const backups = (...marks: (string | null)[]) =>
-    marks.map((givenUp) => ({ name: 'disk-1', isKept: true, givenUp }));
   expect(await fateOf(joined, { backups: backups(null, first.givenUp) })).toMatchObject({ kind: 'keep' });
   for (const other of [null, 'unknown', '0x10000000c@1'])
     expect(await fateOf(joined, { backups: backups(other) })).toMatchObject({ kind: 'needs-consent' });

@@ -47,7 +47,7 @@ function ensembleWith(history: keyof typeof histories, prelude = '') {
       script: (...parts: readonly ShellPart[]) => shellScript(serverLibrary, variables, prelude, ...parts),
     };
   };
-  const site = { ...standInSite({ zk2: 'leader' }, localTransport().run), ownerOf };
+  const site = { ...standInSite({ zk2: 'leader' }), transport: localTransport(), ownerOf };
   const shell = (...lines: string[]) =>
     runHostScript(site, 'zk1', ownerOf('zk1').script(setAsideLibrary, ...lines), { timeoutMs: 30_000 });
   const recorded: KeptDisk[] = [];
@@ -120,8 +120,8 @@ test.each(['saved.tgz', 'bad'])('a disk with the file %s of the operator is kept
 test('a server that shortens its log at its start does not change the kept one, also after a rebuild was rolled back', async () => {
   const zk = ensembleWith('unknown');
   await zk.guard(install, {}, () => undefined);
-  await zk.guard({ kind: 'start', address: 'zk1', replicas: 'keep' }, {}, () =>
+  const outcome = await zk.guard({ kind: 'start', address: 'zk1', replicas: 'keep' }, {}, () =>
     truncateSync(zk.logPath, 100),
   );
-  expect(zk.copies()).toBe(1);
+  expect([outcome.kind, zk.copies()]).toEqual(['done', 1]);
 });

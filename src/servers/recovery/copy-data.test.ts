@@ -34,6 +34,12 @@ test.each<[string, Files, Files, string]>([
   ['has lost writes', lost, early, 'failed'],
   ['has gained writes', early, lost, 'failed'],
   ['has another history with the same last zxid', early, sameZxids, 'failed'],
+  [
+    'is a snapshot of another moment',
+    { 'snapshot.55': standalone['snapshot.55'] ?? '' },
+    { 'snapshot.99': standalone['snapshot.99'] ?? '' },
+    'failed',
+  ],
   ['has no data any more', early, {}, 'failed'],
   ['is damaged behind the agreed transaction', beforeGap, withGap, 'failed'],
   ['has the agreed damage', withGap, withGap, 'done'],

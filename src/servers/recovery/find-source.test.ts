@@ -205,7 +205,7 @@ test.each<[string, (Files | null)[], WantedSource, string]>([
   ['none of two histories', [lost, anew], backupOf(), 'refused'],
   ['no moment of two histories', [lost, anew], { ...backupOf(), ...before('0x100000003') }, 'refused'],
   ['none that is not read', [null], backupOf(), 'refused'],
-  ['none of another run', [early], { ...backupOf(), run: 'r2' } as WantedSource, 'refused'],
+  ['none of another run', [early], { ...backupOf(), run: 'r2' }, 'refused'],
   [
     'a moment from another one of the same epoch',
     [purged, standalone],
@@ -226,8 +226,9 @@ test('--allow-damaged-source takes the data up to the damage', async () => {
   expect(await choice([withGap], best, ['--allow-damaged-source'])).toBe('best-disk zk1 0xeb');
 });
 
+const folder = (path: string) => ({ kind: 'folder', path }) as const;
+
 test('a folder is taken if it is whole, and the servers can load it', async () => {
-  const folder = (path: string) => ({ kind: 'folder', path }) as const;
   expect(await choice([{}], folder(mixedTreeFolder))).toBe('folder 0x197');
   expect(await choice([{}], folder(dataFolderWith(served)), [], '3.4.14')).toBe('refused');
   expect(await choice([served], best, [], '3.4.14')).toBe('best-disk zk1 0x300000005');

@@ -59,10 +59,12 @@ export function memoryDisk(name: string, content: Files, backups: HostDisk['back
 
 /** The same disk on a host that has stopped answering since the listing. */
 export function silentDisk(disk: HostDisk): HostDisk {
-  const open = (): never => {
-    throw new DiskUnknownError('no answer');
+  return {
+    ...disk,
+    open: () => {
+      throw new DiskUnknownError('no answer');
+    },
   };
-  return { ...disk, open };
 }
 
 /** Until the test ends, `hostDisk` finds only these disks. A key is a host, or `HOST/RUN` for a backup. */

@@ -14,6 +14,7 @@ import { hostFault } from '../../../engine/contract/host-problem.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import * as pauses from '../../../remote/pause.js';
 import * as guard from '../../../servers/keep/guard-disk.js';
+import * as kubectl from '../api/kubectl.js';
 import { podSchema } from '../api/objects.js';
 import * as claims from '../examine/deleted-claims.js';
 import { holdKey } from '../observe/pod-state.js';
@@ -45,12 +46,16 @@ interface Scene {
   readonly podGoesAt?: string;
   /** This event fails. */
   readonly failing?: string;
-  readonly secondPod?: 'ours' | 'foreign';
+  readonly secondPod?: 'ours' | 'foreign' | 'unread';
+  /** The containers of the pod never end. */
+  readonly goesOn?: boolean;
+  /** A request for the second pod gets no answer. */
+  readonly hasLost?: boolean;
 }
 
 async function eventsOf(
   change: object,
-  { pod = held, claimGoesAt, podGoesAt, failing, secondPod }: Scene = {},
+  { pod = held, claimGoesAt, podGoesAt, failing, secondPod, goesOn, hasLost = false }: Scene = {},
 ) {
   const events = ['start'];
   const passes = (event: string) => events.push(event) > 0 && event !== failing;
@@ -71,8 +76,8 @@ async function eventsOf(
     return request('create second');
   });
   vi.spyOn(secondPods, 'readSecondPod').mockImplementation(async () =>
-    second === undefined
-      ? { kind: 'failed', cause: 'not-found', reason: '' }
+    second === undefined || second === 'unread'
+      ? { kind: 'failed', cause: second === 'unread' ? 'no-answer' : 'not-found', reason: '' }
       : { kind: 'answered', value: podSchema.parse(claimedPod('second')) },
   );
   vi.spyOn(secondPods, 'isSecondPodOf').mockImplementation(() => second === 'ours');
@@ -87,16 +92,24 @@ async function eventsOf(
     passes('guard') ? act('disk-7') : failed('no', ''),
   );
   vi.spyOn(podDisks, 'withDiskReaders').mockImplementation(({ hosts: { transport } }, work) =>
-    work({ transport, open: async () => (passes('open') ? null : 'no second pod') } as never),
+    work({ transport, open: async () => (passes('open') ? null : 'no second pod') }),
   );
-  vi.spyOn(pauses, 'pause').mockResolvedValue();
+  vi.spyOn(kubectl, 'watchRequests').mockImplementation(async (work) => ({ result: await work(), hasLost }));
+  const stop = new AbortController();
+  const waits = vi.spyOn(pauses, 'pause').mockImplementation(async () => {
+    if (waits.mock.calls.length % 10 === 0) stop.abort();
+  });
+  waits.mockClear();
   const hosts: SetHosts = {
     ...setHosts(storedSet()),
     view: async () => {
       const present = events.includes(podGoesAt ?? '')
         ? claimedPod('zk-0', ended, { ...hold, uid: 'next' })
         : held;
-      return { kind: 'answered', value: viewOf(setObject(), [present]) };
+      return {
+        kind: 'answered',
+        value: viewOf(setObject(), [goesOn === true ? claimedPod('zk-0', {}, hold) : present]),
+      };
     },
     transport: {
       close: () => Promise.resolve(),
@@ -112,7 +125,7 @@ async function eventsOf(
     stamp: 'run/1',
     ...change,
   } as unknown as Action;
-  const { signal } = new AbortController();
+  const { signal } = stop;
   const outcome = await actOnPod(hosts, action, {
     id: 'test',
     outputs: {},
@@ -133,6 +146,8 @@ test.each<[string, Scene, string]>([
     'hold, delete second, create second, guard, mark, empty disk-7, delete second, release, done',
   ],
   ['a pod whose second pod is not ours', { secondPod: 'foreign' }, 'hold, failed'],
+  ['a pod whose server still runs', { goesOn: true }, 'hold, unknown'],
+  ['a pod that can have a second pod', { secondPod: 'unread' }, 'hold, unknown'],
   ['a pod that takes no hold', { failing: 'hold' }, 'hold, failed'],
   ['a disk that the guard refuses', { failing: 'guard' }, 'hold, create second, guard, failed'],
   [
@@ -169,6 +184,7 @@ test.each<[string, Scene, string]>([
   ['a held pod', {}, 'open, guard, release, done'],
   ['a disk that the guard refuses', { failing: 'guard' }, 'open, guard, failed'],
   ['a held pod with a deleted claim', { claimGoesAt: 'start' }, 'open, guard, failed'],
+  ['a disk whose second pod gets no answer', { failing: 'open', hasLost: true }, 'open, failed'],
   ['a disk that no second pod can open', { failing: 'open' }, 'open, release, done'],
 ])('the start of %s empties nothing', async (_, scene, expected) => {
   expect(await eventsOf({ kind: 'start' }, scene)).toBe(expected);

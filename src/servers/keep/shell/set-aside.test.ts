@@ -77,6 +77,14 @@ test.each([
   expect([run(fault, "empty_disk ''").status, files()]).toEqual([20, untouched]);
 });
 
+test('a copy that fails is reported, so that the server does not start', () => {
+  const { run, files } = stoppedServer();
+  expect([run('copy_files() { return 1; }', 'keep_disk disk-1 copy').status, files()]).toEqual([
+    20,
+    untouched,
+  ]);
+});
+
 test('files that this account can neither link nor read are moved, or else they stay', () => {
   const { run, files } = stoppedServer();
   const unlinked = 'link_files() { :; }';

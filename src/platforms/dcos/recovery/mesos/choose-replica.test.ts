@@ -42,3 +42,16 @@ test('after the stop, a log may have gained writes, but lost none', () => {
   const kept = later.map((short) => keepsAgreed(fateOf([9, 9, 9]), fateOf([short, 'empty', 'empty'])));
   expect(kept).toEqual([true, true, false, false]);
 });
+
+const replicaOn = (host: string, kind: string, proposal: number) =>
+  ({ host, state: { kind, position: 5, proposal, reason: '' } }) as Parameters<
+    typeof chooseReplica
+  >[1][number];
+
+test.each([
+  [[replicaOn('a', 'whole', 1), replicaOn('b', 'whole', 2)], 'b'],
+  [[replicaOn('a', 'incomplete', 2), replicaOn('b', 'whole', 1)], 'b'],
+])('at one position, the later proposal of a whole replica wins: %j', (replicas, host) => {
+  const others = ['c', 'd'].map((one) => replicaOn(one, 'incomplete', 1));
+  expect(chooseReplica('registry', [...replicas, ...others])).toMatchObject({ kind: 'copied', host });
+});

@@ -45,6 +45,12 @@ test.each<[string, object, string, object?, boolean?]>([
   expect([...events, outcome.kind].join(', ')).toBe(expected);
 });
 
+test('both logs are replaced', async () => {
+  const run = vi.spyOn(hostWork, 'runOn').mockResolvedValue(done);
+  await replaceMesosLogs(workWith(['registry', 'overlay'].map((log) => ({ kind: 'begins-empty', log }))));
+  expect(run).toHaveBeenCalledTimes(6);
+});
+
 const overlay = { ...copied, log: 'overlay', position: 2 };
 
 test.each([
