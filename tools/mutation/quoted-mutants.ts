@@ -1,0 +1,225 @@
+// Broken guards that StrykerJS can't make: in shell scripts, in words such as `'wipe'`, and where a test needs a real shell.
+// Each replaces a piece of source text, and its test must notice that. Paths are below src/.
+//
+// These mutants really delete, with the rights of whoever runs them. A mutant may drop or turn a condition. It must never
+// change or empty a path, so that each `rm` stays in the folder that its test has made.
+
+export interface QuotedMutant {
+  readonly file: string;
+  /** It must occur exactly once in `file`. */
+  readonly find: string;
+  readonly replace: string;
+  readonly test: string;
+}
+
+/** Without a second text, the first one becomes the shell's empty command. */
+type Change = readonly [find: string, replace?: string];
+
+function noticedBy(
+  test: string,
+  files: Readonly<Record<string, readonly Change[]>>,
+): readonly QuotedMutant[] {
+  return Object.entries(files).flatMap(([file, changes]) =>
+    changes.map(([find, replace = ':']) => ({ file, find, replace, test })),
+  );
+}
+
+const [hosts, pods, dcos] = ['platforms/zookeeper', 'platforms/kubernetes', 'platforms/dcos'];
+const backup = `${hosts}/tasks/backup`;
+const claim: Change = ['\nrequire_claim', '\n:'];
+
+export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = {
+  'quoted-keep': [
+    ...noticedBy('servers/keep/shell/set-aside.test.ts', {
+      'servers/keep/shell/set-aside.sh': [
+        ['if has_data &&', 'if false && has_data &&'],
+        ['[ "$1" != "$kept_name" ]', '[ -z "$1" ]'],
+        ["'%n %s %y'", "'%n %s %Y'"],
+        ['for named_folder in "$data" "$log"', 'for named_folder in "$data"'],
+        ['[ -n "$kept_name" ] ||', ': ||'],
+        ['    fail write "$text"\n  fi', '  fi'],
+        ['&& sync "$kept" 2>&1) || fail write "$text"', '&& sync "$kept" 2>&1)'],
+        ['for emptied in "$data" "$log"; do', 'for emptied in "$data"; do'],
+      ],
+      'servers/host/shell/server.sh': [['"$data/version-2"/* "$log/version-2"/*', '"$data/version-2"/*']],
+    }),
+    ...noticedBy('servers/keep/set-aside.test.ts', {
+      'servers/keep/shell/set-aside.sh': [
+        ['if [ "$3" = link ]; then link_files', 'if true; then link_files'],
+        ['[ -d "$kept" ] && [ "$3" = link ]', '[ -d "$kept" ]'],
+        ['touch "$2/$kept_mark"'],
+      ],
+      'servers/keep/shell/keep-files.sh': [['keep_disk "$disk" "$how"']],
+    }),
+    ...noticedBy('servers/keep/guard-disk.test.ts', {
+      'servers/keep/guard-disk.ts': [
+        ["keep: 'start'", 'keep: null'],
+        [
+          "await disks.record(fate.kept);\n      return act('');",
+          'await disks.record(fate.kept);\n      return act(fate.kept.name);',
+        ],
+      ],
+    }),
+    ...noticedBy('servers/keep/disk-fate.test.ts', {
+      'servers/keep/disk-fate.ts': [
+        ["answer.kind === 'contained' &&", "answer.kind !== 'other-history' &&"],
+        ["&& givenUp === ''", "&& givenUp === 'never'"],
+      ],
+    }),
+  ],
+  'quoted-wipe': [
+    ...noticedBy(`${hosts}/shell/data.test.ts`, {
+      [`${hosts}/shell/data.sh`]: [
+        ['! has_stamp || return 0'],
+        ['[ "$1" = wipe ] || fail leftovers', ': || fail leftovers'],
+        ['|| fail installed-otherwise "$pid"', ''],
+        ['wipe_disk "$freed"', 'wipe_disk "$(disk_name)"'],
+        [' && [ "$stamp_of_copy" = "$1" ]', ''],
+        ["'' | 0) ;;", "'') ;;"],
+      ],
+      [`${hosts}/shell/install.sh`]: [
+        ['[ "$leftovers" = keep ] || prepare_disk "$leftovers"', 'prepare_disk wipe'],
+      ],
+      [`${hosts}/shell/join.sh`]: [['prepare_disk "$leftovers"', 'prepare_disk wipe']],
+      [`${hosts}/shell/seed.sh`]: [['prepare_disk "$leftovers"', 'prepare_disk wipe']],
+      [`${hosts}/shell/discard-seed.sh`]: [['wipe_disk "$freed"', 'wipe_disk "$(disk_name)"']],
+      [`${hosts}/platform.ts`]: [['context.disks,', 'undefined,']],
+    }),
+    ...noticedBy(`${pods}/actions/shell/empty-disk.test.ts`, {
+      [`${pods}/actions/shell/empty-disk.sh`]: [
+        ['|| exit 0', ''],
+        ['[ "$leftovers" = wipe ]'],
+        ['empty_disk "$freed"', 'empty_disk "$(disk_name)"'],
+      ],
+    }),
+    ...noticedBy(`${pods}/actions/hold-pod.test.ts`, {
+      [`${pods}/actions/hold-pod.ts`]: [['(hasPodEnded ?', '(!hasPodEnded ?']],
+    }),
+    ...noticedBy(`${dcos}/shell/actions/install.test.ts`, {
+      [`${dcos}/shell/actions/install.sh`]: [
+        ['if has_own_stamp && has_started', 'if false'],
+        ['if ! has_own_stamp', 'if false'],
+        ['[ "$leftovers" = wipe ]'],
+        ['! exhibitor_runs ||', ': ||'],
+        ['"$moved_work_dir" "$freed"', '"$moved_work_dir" "$(disk_name)"'],
+      ],
+    }),
+    ...noticedBy(`${dcos}/shell/lib/wipe.test.ts`, {
+      [`${dcos}/shell/lib/wipe.sh`]: [
+        ['set_data_aside "${1-}" "${2-}"'],
+        ['set_data_aside "${1-}" "${2-}"', 'set_data_aside "${1-}" "$(disk_name)"'],
+        ['[ -n "$mesos_log" ] || continue', 'continue'],
+        ['"$own_place/"; } 2>&1) ||\n      fail write "$output"', '"$own_place/"; } 2>&1)'],
+      ],
+    }),
+    ...noticedBy('engine/loop/wiped-hosts.test.ts', {
+      'engine/loop/action-for.ts': [
+        ["phase === 'done' && hasDifferentData", "phase === 'done' || hasDifferentData"],
+        ["=== 'wipe' ? 'wipe' : 'keep'", "=== 'wipe' ? 'wipe' : 'wipe'"],
+        ['isOutgoing && hasSeed', 'isOutgoing'],
+        ['leftovers: mayBeWiped(target) ?', 'leftovers: true ?'],
+        ['isFresh ? leftoversOf', 'true ? leftoversOf'],
+      ],
+    }),
+    ...noticedBy(`${hosts}/tasks/observers/change-observers.test.ts`, {
+      [`${hosts}/tasks/observers/change-observers.ts`]: [
+        ["hadData ? 'keep'", "hadData ? 'wipe'"],
+        ["'keep' : 'refuse'", "'keep' : 'wipe'"],
+      ],
+    }),
+  ],
+  'quoted-prune': [
+    ...noticedBy(`${backup}/earlier-backups.test.ts`, {
+      [`${backup}/earlier-backups.ts`]: [["=== 'contained'", "!== 'unread'"]],
+    }),
+    ...noticedBy(`${backup}/backup-task.test.ts`, {
+      [`${backup}/backup-task.ts`]: [
+        ['contained.includes(name))', 'true)'],
+        ['remaining = contained.filter', 'remaining = names.filter'],
+        ['remaining.slice(0, -1)', 'remaining'],
+        ['if (backups.length > 0)', 'if (true)'],
+      ],
+      'servers/disk/shell/backups.sh': [
+        ['"$1/$kept_mark" "$2/$kept_mark" ', ''],
+        [' "$1/zoo.cfg"', ''],
+        [' "$1/version-2/currentEpoch"', ''],
+      ],
+    }),
+    ...noticedBy(`${backup}/shell/backup-scripts.test.ts`, {
+      [`${backup}/shell/copy-data-files.sh`]: [
+        ['is_kept "$1" || ', ''],
+        ['eval "set -- $obsolete"', 'eval "set -- $obsolete $outdated"'],
+        ['[ -z "$missing" ] ||', ': ||'],
+      ],
+      [`${backup}/shell/end-backup.sh`]: [['[ ! -d "$place/$run.partial" ] ||', 'false ||']],
+    }),
+  ],
+  'quoted-recover': [
+    ...noticedBy(`${hosts}/recovery/shell/replace-data.test.ts`, {
+      'servers/recovery/shell/new-data.sh': [
+        ['[ -e "$new_snapshots/complete" ]'],
+        ['write_file "$replacing_file"'],
+        ['[ ! -e "$new_snapshots/emptied" ]'],
+        ['[ -d "$(kept_place "$data" "$run")" ]'],
+        ["else empty_disk ''", 'else empty_disk "$(disk_name)"'],
+      ],
+      'servers/recovery/shell/keep-disk.sh': [
+        claim,
+        ['require_stopped'],
+        ['[ -e "$replacing_file" ]', 'false'],
+        ['keep_disk "$run" link'],
+      ],
+      'servers/recovery/shell/claim-host.sh': [['fail other-recovery']],
+      'servers/recovery/shell/begin-copy.sh': [claim],
+      'servers/recovery/shell/release-host.sh': [['|| exit 0', '']],
+      'servers/recovery/shell/end-copy.sh': [['fail copy-differs']],
+      'servers/recovery/shell/file-part.sh': [
+        ['head -c "$to" "$file"', 'cat "$file"'],
+        [' | head -c "$((to - from))"', ''],
+      ],
+      [`${hosts}/recovery/shell/replace-data.sh`]: [claim, ['require_stopped'], ['! has_stamp']],
+    }),
+    ...noticedBy(`${pods}/recovery/repeated-scripts.test.ts`, {
+      [`${pods}/recovery/shell/replace-pod-data.sh`]: [
+        claim,
+        ['[ "$(cat "$stamp_file" 2>/dev/null)" != "$new_stamp" ]'],
+      ],
+    }),
+    ...noticedBy(`${dcos}/recovery/shell/replicas.test.ts`, {
+      [`${dcos}/recovery/shell/keep-replica.sh`]: [
+        claim,
+        ['require_voters_down'],
+        ['[ -d "$replica" ]', 'false'],
+        [' && ! find_kept_replica "$run"', ''],
+      ],
+      [`${dcos}/recovery/shell/replace-replica.sh`]: [claim, ['require_voters_down'], ['fail copy-differs']],
+      [`${dcos}/shell/lib/start-units.sh`]: [['fail logs-in-use']],
+    }),
+    ...noticedBy('servers/recovery/find-source.test.ts', {
+      'servers/recovery/find-source.ts': [["kind === 'other-history'", "kind === 'unknown'"]],
+    }),
+    ...noticedBy('servers/recovery/copy-data.test.ts', {
+      'servers/recovery/copy-data.ts': [
+        ["facts?.integrity?.kind === 'damaged'", 'false'],
+        ['facts?.last.zxid !== source.last.zxid ||', 'facts === null ||'],
+        ['facts.last.at !== source.last.at', 'false'],
+        ["'backup' ? source.run : kept", "'backup' ? source.run : null"],
+      ],
+    }),
+    ...noticedBy('servers/recovery/compare-disks.test.ts', {
+      'servers/recovery/compare-disks.ts': [
+        ['Math.max(highestEpoch', 'Math.min(highestEpoch'],
+        ["if (verdict.kind === 'changed')", 'if (false)'],
+      ],
+    }),
+    ...noticedBy('servers/brought/brought-disk.test.ts', {
+      'servers/brought/check-manifest.ts': [
+        ["digest('hex') !== sha256", "digest('hex').length !== sha256.length"],
+      ],
+      'servers/brought/unpack-file.ts': [['readBytes <= contentEnd', 'false']],
+    }),
+    ...noticedBy('servers/archive/write-archive.test.ts', {
+      'servers/archive/write-archive.ts': [[' || received !==', ' && received !==']],
+    }),
+  ],
+};
