@@ -86,3 +86,11 @@ test.each([
   const work = { hosts: recoveryHosts, recovery: { source: { kind: 'disk', host, cut: { snapshot } } } };
   expect((await purgedSource(site as unknown as RecoverySite, work as unknown as SiteWork))?.kind).toBe(kind);
 });
+
+test('the copy fails if a folder ends elsewhere than the snapshot that was agreed', async () => {
+  const last = { zxid: '0x100000009', foundIn: 'snapshot', at: 0 } as const;
+  const source = { kind: 'folder', path: dataFolderWith(early), ...(await factsOf(early)), last } as const;
+  const context = { progress: () => undefined, pauseRequested: () => false, outputs: {} };
+  const outcome = await copyData(recoveryHosts, source, [], context, async () => ({ kind: 'none' }));
+  expect(outcome.kind).toBe('failed');
+});
