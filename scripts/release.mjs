@@ -18,7 +18,7 @@ const obstacle =
   standings.find(({ state }) => state === 'failed') ?? standings.find(({ state }) => state === 'open');
 if (obstacle !== undefined)
   refuse(
-    `\`npm run test:all\` has not passed on this commit: ${obstacle.name} ${obstacle.state === 'failed' ? 'has failed' : 'has no result in this checkout'}.\n` +
+    `\`npm run test:all\` has not passed on this commit: ${obstacle.kind === 'check' ? 'the check of ' : ''}${obstacle.name} ${obstacle.state === 'failed' ? 'has failed' : 'has no result in this checkout'}.\n` +
       'To build the same files without a test result: npm run archive',
   );
 buildReleaseFiles();

@@ -64,7 +64,7 @@ async function runAndJudge({ minutes, shard, paths, merged, again }) {
       throw new Error(`No test file of \`npm run test:all\` has ${path} in its path.`);
   const part = partOf(items, paths, shard);
 
-  for (const folder of merged) mergeLogs(folder);
+  for (const folder of merged) mergeLogs(folder, items);
   const open = merged.length > 0 ? [] : standingsOf(part).filter(({ state }) => state === 'open');
   const lastBeginMs = performance.timeOrigin + minutes * 60_000;
   if (open.length > 0) sayWithTime(`${open.length} of ${part.length} checks and files have no result yet`);
@@ -169,15 +169,21 @@ function verdictOf(standings, part, failures, doubt, again) {
   const open = standings.filter(({ state }) => state === 'open');
   const passed = standings.length - failed.length - open.length;
   const counts = `Of ${standings.length} checks and test files, ${passed} have passed, ${failed.length} have failed, and ${open.length} are open.`;
-  const next = open.find(({ name }) => part.some((item) => item.name === name));
+  const wanted = open.filter(({ name }) => part.some((item) => item.name === name));
+  const next = wanted.find(({ result }) => result === undefined) ?? wanted[0];
   if (failed.length + failures.length > 0)
     return { status: exitStatus.failed, sentence: `FAILED. ${counts}` };
   if (doubt !== null) return { status: exitStatus.incomplete, sentence: `INCOMPLETE. ${counts} ${doubt}` };
-  if (next !== undefined)
+  if (next !== undefined) {
+    const advice =
+      next.result === undefined
+        ? `. To continue: ${again}`
+        : ', which has skipped a test. Add what that test lacks, or merge the results of a machine that has it.';
     return {
       status: exitStatus.incomplete,
-      sentence: `INCOMPLETE. ${counts} One of them is ${next.name}. To continue: ${again}`,
+      sentence: `INCOMPLETE. ${counts} One of them is ${next.name}${advice}`,
     };
+  }
   return open.length > 0
     ? { status: exitStatus.partPassed, sentence: `ONLY THIS PART HAS PASSED. ${counts}` }
     : { status: exitStatus.passed, sentence: `PASSED. ${counts}` };
@@ -186,6 +192,10 @@ function verdictOf(standings, part, failures, doubt, again) {
 /** @param {readonly string[]} args */
 function optionsOf(args) {
   try {
+    // Without `--`, npm keeps an option for itself. The call would then run for hours, or take the value for a path.
+    const taken = ['minutes', 'shard', 'merge'].find((name) => `npm_config_${name}` in process.env);
+    if (taken !== undefined)
+      throw new Error(`npm has taken --${taken} for itself. Type -- before the options.`);
     const { values, positionals } = parseArgs({
       args: [...args],
       options: {

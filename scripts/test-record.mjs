@@ -42,7 +42,7 @@ export function beginLog(items) {
 
 /** Throws if a log is damaged. @param {readonly Item[]} items @returns {Standing[]} */
 export function standingsOf(items) {
-  const found = (fs.existsSync(logs) ? logsIn(logs) : []).map(readLog);
+  const found = logsIn(logs).map(readLog);
   return items.map((item) => {
     const results = found.flatMap(({ inputs, files }) =>
       inputs[item.name] === item.digest ? (files.get(item.name) ?? []) : [],
@@ -60,12 +60,18 @@ function hasRunAll({ hasEnded, tests }) {
   return hasEnded && tests.every(({ status, tags }) => status === 'passed' || tags.includes('sweep'));
 }
 
-/** Copies the logs of another checkout. Throws if there is none, or a damaged one. @param {string} folder */
-export function mergeLogs(folder) {
+/**
+ * Copies the logs of another checkout. Throws if there is a damaged one, or none for these items.
+ *
+ * @param {string} folder
+ * @param {readonly Item[]} items
+ */
+export function mergeLogs(folder, items) {
   const paths = logsIn(folder);
   if (paths.length === 0)
     throw new Error(`${folder} has no logs. Name a copy of the folder .test-results/all.`);
-  for (const path of paths) readLog(path);
+  if (!paths.map(readLog).some(({ inputs }) => items.some(({ name, digest }) => inputs[name] === digest)))
+    throw new Error(`No result in ${folder} counts for this commit. Test the same commit in both checkouts.`);
   for (const path of paths) {
     // An earlier copy of a log must not replace a later one, which can have a failure more.
     const knownBytes = fs.statSync(join(logs, basename(path)), { throwIfNoEntry: false })?.size ?? 0;
@@ -75,8 +81,7 @@ export function mergeLogs(folder) {
 
 /** @param {string} folder */
 function logsIn(folder) {
-  return fs
-    .readdirSync(folder)
+  return (fs.existsSync(folder) ? fs.readdirSync(folder) : [])
     .filter((name) => name.endsWith('.jsonl'))
     .map((name) => join(folder, name));
 }

@@ -233,12 +233,19 @@ test(
       'nowhere',
       '--merge',
       `--merge ${project.trace}`,
+      '--merge nowhere',
     ])
       expect((await project.testAll(...options.split(' '))).status, options).toBe(2);
+    const asNpmDoes = '--import=data:text/javascript,process.env.npm_config_shard="2/2"';
+    expect((await project.start(asNpmDoes, 'scripts/test.mjs', 'all').end).status).toBe(2);
     project.setFlag('fail-lint');
     expect((await project.testAll()).status).toBe(1);
 
     cpSync(project.logs, copy, { recursive: true });
+    expect(await sampleProject({ 'product.ts': '2' }).testAll('--merge', copy)).toMatchObject({
+      status: 2,
+      output: containing('counts for this commit'),
+    });
     const log = join(copy, readdirSync(copy).join(''));
     writeFileSync(log, readFileSync(log, 'utf8').slice(0, -10));
     expect((await project.testAll('--merge', copy)).status).toBe(1);
