@@ -141,3 +141,11 @@ test.each([
   expect(await run('prepare_disk wipe')).toBe('done');
   expect(files()).toEqual({ present, kept: [lost] });
 });
+
+test('a copy that a killed script has begun to take is not trusted again', async () => {
+  const { data, run, files } = usedHost();
+  putFiles(join(data, 'succession.seed'), { myid: '200', 'succession.stamp': 'run/1' });
+  putFiles(join(data, 'succession.seed/version-2'), early);
+  expect([await run('end_second run/1'), await run('prepare_disk wipe')]).toEqual(['done', 'done']);
+  expect(files()).toEqual({ present: {}, kept: [lost] });
+});

@@ -29,15 +29,16 @@ test('the files that the deep check has just scanned are not scanned again', asy
   const [first = { id: 1, address: '' }] = fake.cluster.ensemble;
   runningMember(fake, first.address);
   const local = localTransport();
-  const run = vi.fn(local.run);
+  const run = vi.fn<typeof local.run>((...args) => local.run(...args));
   const scans = () => run.mock.calls.filter(([, , { stdin }]) => stdin?.startsWith('ScanData')).length;
-  const { platformFor, runTasks } = liveZookeeper(fake.cluster, { ...local, run });
+  const live = liveZookeeper(fake.cluster, { ...local, run });
   const plan = planFrom({ ...zookeeperRequest, current: fake.cluster.ensemble, change: restartOfAll });
   const { context } = testTask();
-  await platformFor([], plan).examine({ depth: 'every-disk', members: [first.address] }, context.signal);
+  await live.platformFor([], plan).examine({ depth: 'every-disk', members: [first.address] }, context.signal);
   const ofCheck = scans();
   const backUp = (name: string) =>
-    runTasks({ ...plan, from: [first] }, [])
+    live
+      .runTasks({ ...plan, from: [first] }, [])
       .beforeRun()
       .find(({ kind }) => kind === 'backup')
       ?.perform({ ...context, run: name });
