@@ -186,7 +186,7 @@ test('a host that is silent during the first checks, and then returns, is checke
   const observeHost: Platform['observeHost'] = async (host) =>
     lost.pop() ?? platform.observeHost(host, signal);
   const ports = { platform: { ...platform, observeHost }, signal, elapsedMs: () => 0 };
-  expect(await preflight(ports, plan)).toMatchObject({
-    failure: { message: expect.stringContaining('epoch-files') },
+  expect(await preflight(ports, plan, null)).toMatchObject({
+    failure: { message: expect.stringContaining('epoch-files') as string },
   });
 });

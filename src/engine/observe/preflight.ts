@@ -62,8 +62,8 @@ export interface PassedCheck extends Pick<ExaminedPlan, 'withOtherData'> {
 /** A check of the hosts counts for this long. If the operator reads the plan or the backup takes longer, the run repeats it. */
 const checkValidMs = 10_000;
 
-export function isRecentCheck(check: PassedCheck | null, nowMs: number): check is PassedCheck {
-  return check !== null && nowMs - check.atMs < checkValidMs;
+export function isRecentCheck(check: PassedCheck | null | undefined, nowMs: number): check is PassedCheck {
+  return check != null && nowMs - check.atMs < checkValidMs;
 }
 
 interface PreflightPass {
@@ -76,7 +76,7 @@ interface PreflightPass {
 export async function preflight(
   { platform, signal, elapsedMs }: Pick<ObservePorts, 'platform' | 'signal' | 'elapsedMs'>,
   plan: Plan,
-  earlier: PassedCheck | null = null,
+  earlier: PassedCheck | null | undefined,
   request: Pick<ExamRequest, 'say' | 'givenUpDisks'> = {},
 ): Promise<PreflightEnd | PreflightPass> {
   const examine = (known: ClusterSnapshot | null): Promise<ExaminedPlan> =>
