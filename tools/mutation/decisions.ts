@@ -151,7 +151,7 @@ export const decisions: readonly Decision[] = [
       'servers/moment/find-time.ts': 'all',
       'servers/moment/snapshot-span.ts': 'all',
     },
-    tests: ['servers/moment/cut-disk.test.ts'],
+    tests: ['servers/moment/cut-disk.test.ts', 'servers/moment/disk-before.test.ts'],
   },
   {
     name: 'deletion',

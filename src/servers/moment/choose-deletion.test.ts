@@ -163,6 +163,14 @@ test.each<[string, Line]>([
     ['a:', remove(90, 'old', 5), '5 delete /jobs', day, filled, 'b:', remove(40)],
   ],
   ['a first try has removed a few', [filled, 'b:', remove(3, 'b', 5), 5, 'a:', remove(40)]],
+  [
+    'an earlier one has removed less, and the later one takes the top',
+    [filled, create(20, 'b'), 'b:', remove(20, 'b', 5), 5, 'a:', remove(40), '2 delete /jobs'],
+  ],
+  [
+    'the session of a large one consumes a queue later',
+    [filled, 'a:', remove(40), 5, 'b:', times(20, (n) => `2 delete ${item(n)}`)],
+  ],
   ['two leaves are deleted', [filled, 'b:', '2 delete /jobs/job1', 5, 'a:', '5 delete /jobs/job2']],
   [
     'a consumer empties a long queue',
@@ -175,6 +183,7 @@ test.each<[string, Line]>([
 test('routine does not stand in for a mistake that is older than the logs', () => {
   expect(outcome(['lock:', lock], false)).toBe('only-routine');
   expect(outcome(queue(0, 100), false)).toBe('only-routine');
+  expect(outcome(queue(0, 100), true)).toBe('only-routine');
   expect(outcome(['1 ephemeral /jobs/e', 'e:', '1 delete /jobs/e'])).toBe('only-routine e');
   const batch = [times(8, (n) => `3 create ${item(50 + n)}`), times(8, (n) => `4 delete ${item(50 + n)}`)];
   expect(outcome([queue(0, 50), 5, batch], false)).toBe('several');

@@ -93,6 +93,27 @@ test('a snapshot at an election counts for a time only if the logs have all its 
   expect(await cut(filesWith(epoch(1, 9)), time(5000))).toEqual(miss(/lack transactions/));
 });
 
+test.each([time(9000), before(epoch(2, 2))])(
+  '%j is not found if only a snapshot that was finished too late has the end of the earlier epoch',
+  async (moment) => {
+    const files = {
+      'snapshot.0': snapshotWith({}),
+      ...logOf(
+        change(epoch(1, 1), 'create /a', 1, 1000),
+        change(epoch(2, 1), 'open', 1, 8000),
+        change(epoch(2, 2), 'set /b', 1, 9000),
+      ),
+      'snapshot.200000000': snapshotWith({ '/a': { changed: epoch(1, 9) }, '/b': { changed: epoch(2, 2) } }),
+    };
+    expect(await cut(files, moment)).toEqual(miss(/lack transactions/));
+  },
+);
+
+test('a time is not cut across a gap in the logs', async () => {
+  const files = { ...history('1 open, 1 create /a'), ...history('1 open', 8) };
+  expect(await cut(files, time(5000))).toEqual(miss(/lack transactions near 0x2/));
+});
+
 test('a time that comes twice is cut at its first place', async () => {
   const files = logOf(
     ...[1000, 8000, 2000, 9000].map((at, index) =>
