@@ -105,7 +105,7 @@ test(
     expect((await one.release()).status).toBe(0);
     expect(one.begun()).toHaveLength(4);
     one.commit({ 'product.ts': '' });
-    expect((await one.testAll('--merge', two.logs)).status).toBe(3);
+    expect((await one.testAll('--merge', two.logs)).status).toBe(2);
     expect((await one.release()).status).toBe(1);
   },
 );

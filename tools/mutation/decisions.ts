@@ -2,7 +2,7 @@
 
 export interface Decision {
   readonly name: string;
-  /** The lowest score that passes, in percent. 0: no score is recorded yet. */
+  /** The lowest score that passes, in percent. */
   readonly floor: number;
   /** For each file, its deciding functions. The others word messages, or only move bytes. */
   readonly code: Readonly<Record<string, 'all' | readonly string[]>>;
@@ -144,7 +144,7 @@ export const decisions: readonly Decision[] = [
   },
   {
     name: 'cut',
-    floor: 0,
+    floor: 66,
     code: {
       'servers/moment/cut-disk.ts': ['cutDisk', 'startBefore', 'isSkipped', 'endsAtCut'],
       'servers/moment/disk-before.ts': 'all',
@@ -155,7 +155,7 @@ export const decisions: readonly Decision[] = [
   },
   {
     name: 'deletion',
-    floor: 0,
+    floor: 71,
     code: { 'servers/moment/choose-deletion.ts': 'all' },
     tests: ['servers/moment/choose-deletion.test.ts'],
   },
@@ -172,7 +172,7 @@ export const decisions: readonly Decision[] = [
   },
   {
     name: 'archive',
-    floor: 0,
+    floor: 70,
     code: {
       'servers/archive/choose-parts.ts': 'all',
       'servers/archive/write-archive.ts': 'all',
@@ -181,7 +181,7 @@ export const decisions: readonly Decision[] = [
   },
   {
     name: 'agreement',
-    floor: 0,
+    floor: 79,
     code: { 'servers/archive/agreeing-members.ts': 'all' },
     tests: ['servers/archive/agreeing-members.test.ts'],
   },

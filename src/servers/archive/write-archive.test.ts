@@ -13,6 +13,11 @@ import {
   writes,
   zxid,
 } from '../../../test/support/zookeeper/history-files.js';
+import {
+  change as transaction,
+  snapshotWith,
+  withDigest,
+} from '../../../test/support/zookeeper/tree-files.js';
 import { broughtDisk } from '../brought/brought-disk.js';
 import { logHeader } from '../disk/formats/log-format.js';
 import { chooseParts } from './choose-parts.js';
@@ -135,6 +140,7 @@ test.for<[string, Scene, string, number]>([
     allNames,
     0,
   ],
+  ['a log that begins after the commit', { atCommit: logOf(writes(1, 0x51, 0x55)) }, allNames, 0],
   [
     'a purge',
     { atCopy: { 'snapshot.100000020': null, 'log.100000012': null } },
@@ -171,6 +177,19 @@ test.for<[string, Scene]>([
   ['are missing', { files: { 'log.100000032': null } }],
   ['is broken', { files: logOf(writes(1, 0x42, 0x45), rubbish, writes(1, 0x47, 0x50)) }],
   ['a snapshot that is later', { files: { 'snapshot.500000001': completeSnapshot } }],
+  [
+    'had other znodes than the leader',
+    {
+      files: {
+        'snapshot.100000040': snapshotWith({}, 0x1_0000_0040),
+        ...logOf(
+          writes(1, 0x32, 0x3f),
+          withDigest(transaction(0x1_0000_0040, 'set /a'), 8),
+          writes(1, 0x41, 0x41),
+        ),
+      },
+    },
+  ],
   ["log.100000032 can't be read", { atCopy: { 'log.100000032': null } }],
   ['snapshot.100000040 differs', { atCopy: { 'snapshot.100000040': corrupt } }],
   ['log.100000042 differs', { atCopy: logOf(writes(1, 0x42, 0x4f)) }],
