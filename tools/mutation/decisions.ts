@@ -144,7 +144,7 @@ export const decisions: readonly Decision[] = [
   },
   {
     name: 'cut',
-    floor: 66,
+    floor: 71,
     code: {
       'servers/moment/cut-disk.ts': ['cutDisk', 'startBefore', 'isSkipped', 'endsAtCut'],
       'servers/moment/disk-before.ts': 'all',
@@ -155,7 +155,7 @@ export const decisions: readonly Decision[] = [
   },
   {
     name: 'deletion',
-    floor: 71,
+    floor: 74,
     code: { 'servers/moment/choose-deletion.ts': 'all' },
     tests: ['servers/moment/choose-deletion.test.ts'],
   },

@@ -109,6 +109,14 @@ test.each([time(9000), before(epoch(2, 2))])(
   },
 );
 
+test('logs that begin in a later epoch give no tree without an earlier snapshot', async () => {
+  const files = {
+    ...logOf(...[1, 2, 3].map((counter) => change(epoch(2, counter), 'open', 1, counter * 1000))),
+    'snapshot.200000003': snapshotWith({ '/a': {} }),
+  };
+  expect(await cut(files, before(epoch(2, 3)))).toEqual(miss(/do not reach back/));
+});
+
 test('a time is not cut across a gap in the logs', async () => {
   const files = { ...history('1 open, 1 create /a'), ...history('1 open', 8) };
   expect(await cut(files, time(5000))).toEqual(miss(/lack transactions near 0x2/));
