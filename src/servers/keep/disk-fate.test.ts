@@ -154,3 +154,16 @@ test.each([
     );
   },
 );
+
+test("a member with an epoch above the leader's is sent to a rebuild", async () => {
+  expect(await fateOf({ ...lost, acceptedEpoch: '4' }, { rules: consent }, { use: 'start' })).toMatchObject({
+    remedy: expect.stringContaining('--rebuild zk1 --give-up-disk zk1') as string,
+  });
+});
+
+test('the reason for a kept disk names the serving member whose disk is not listed', async () => {
+  const scene: DiskScene = { modes: { zk3: 'follower' }, rules: { members: ['zk2', 'zk3'] } };
+  expect(await fateOf(early, scene)).toMatchObject({
+    kept: { reason: expect.stringContaining('zk3') as string },
+  });
+});

@@ -105,3 +105,7 @@ test('files are kept only when no earlier script works on them', async () => {
   expect(await guard(wipe, doubtful, {}, { awaitIdle: idle })).toBe('link, record, act, done');
   expect(await guard(wipe, early, {}, { awaitIdle: busy })).toBe('act and free disk-7, done');
 });
+
+test('a reboot does not start a stopped member whose disk is not listed', async () => {
+  expect(await guard(actionOf('reboot'), lost, { trouble: 'unlisted' })).toBe('unknown');
+});
