@@ -20,6 +20,7 @@ const nodeChecks = shellFile(new URL('./shell/lib/node-checks.sh', import.meta.u
 const httpStatus = shellFile(new URL('./shell/lib/http-status.sh', import.meta.url));
 const servedScripts = shellFile(new URL('./shell/lib/served-scripts.sh', import.meta.url));
 const cockroach = shellFile(new URL('./shell/lib/cockroach.sh', import.meta.url));
+const agentEntry = shellFile(new URL('./shell/lib/agent-entry.sh', import.meta.url));
 
 /** The start of a script for a master: {@link serverLibrary}, and functions that read the master's state. */
 export const masterLibrary: ShellPart = [serverLibrary, master({})];
@@ -58,3 +59,6 @@ export const servedScriptsLibrary: ShellPart = servedScripts({});
 
 /** The variable `cockroach_access`. */
 export const cockroachLibrary: ShellPart = cockroach({});
+
+/** `active_entries`. */
+export const agentEntryLibrary: ShellPart = agentEntry({});
