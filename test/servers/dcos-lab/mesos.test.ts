@@ -85,6 +85,7 @@ test('three masters recover their logs, and one that lost its disk; an agent kee
 
   hosts.start(agent, 'mesos-agent');
   await eventually(() => json(`${agent}:5051`, 'metrics/snapshot'), { 'slave/registered': 1 });
+  await eventually(async () => (await json(`${agent}:5051`, 'state'))['id'] !== '', true);
   const before = await json(`${agent}:5051`, 'state');
   expect(before).toMatchObject({ master_hostname: leader, frameworks: [{ executors: [{}] }] });
   tasks = [Number(JSON.stringify(before['frameworks']).match(/"task\.(\d+)"/)?.[1])];
@@ -94,6 +95,7 @@ test('three masters recover their logs, and one that lost its disk; an agent kee
     frameworks: [{ checkpoint: true }, { checkpoint: false, executors: [{ id: `task.${pid}` }] }],
   });
   await hosts.stop(agent, 'mesos-agent');
+  await eventually(() => json(`${leader}:5050`, 'slaves'), { slaves: [{ active: false }] });
   // A process that has ended has no command line, also before its parent collects it.
   const commandLine = `/proc/${pid}/cmdline`;
   await eventually(async () => existsSync(commandLine) && readFileSync(commandLine).length > 0, false);
@@ -106,6 +108,12 @@ test('three masters recover their logs, and one that lost its disk; an agent kee
     async () => JSON.stringify(await json(`${leader}:5050`, 'slaves')).includes('reregistered_time'),
     true,
   );
+
+  const marathon = (active: boolean) => ({ frameworks: [{ name: 'marathon', active, connected: active }] });
+  expect(await json(`${leader}:5050`, 'state-summary')).toMatchObject(marathon(false));
+  hosts.start(leader, 'marathon');
+  await eventually(() => json(`${leader}:5050`, 'state-summary'), marathon(true));
+  await hosts.stop(leader, 'marathon');
 
   await wipe(follower);
   startMaster(follower);

@@ -1,7 +1,8 @@
 // Stand-in for Marathon: a list of apps, and a leader.
 //
 // Differs from DC/OS (Marathon 1.4.12 to 1.10.34):
-// - It runs no apps, has no pods, no `/v2/groups` and no deployments, and does not register with Mesos.
+// - It runs no apps, has no pods, no `/v2/groups` and no deployments.
+// - Its leader reports to the stand-in for the Mesos master at intervals. It does not register with real Mesos.
 // - It answers every request itself. The original forwards all requests to its leader, and its leader ends when it loses ZooKeeper.
 // - With strict security, only Admin Router reaches it, and checks the token. The original has TLS and a login on port 8443.
 // - Its nodes in ZooKeeper have another format.
@@ -21,6 +22,8 @@ import type { Connection } from '../../../src/clients/zookeeper/connection.js';
 import { hasCode } from '../../../src/clients/zookeeper/error.js';
 import { masterList, ownAddress, readText, say, thisHost } from './host/host.js';
 import { zooKeeperSession } from './host/zookeeper-session.js';
+import { type NodeCache, readLeader } from './mesos/masters.js';
+import { ask } from './web/ask.js';
 import { isRecord, parseJson, textOf } from './web/json.js';
 import { type MarathonApp, sampleApps } from './web/sample-apps.js';
 import { type Answer, type Call, json, plain, serve } from './web/serve.js';
@@ -31,6 +34,7 @@ const session = zooKeeperSession(() => [host.local], 10_000);
 const appsRoot = '/marathon/apps';
 const leaderRoot = '/marathon/leader';
 const lookMs = host.timing('marathonLookMs', 5000);
+const cache: NodeCache = new Map();
 let leader: string | null = null;
 let joinedIn = 0;
 
@@ -57,7 +61,21 @@ async function takePart(connection: Connection): Promise<void> {
   const [first] = members.value.toSorted();
   const { value } = await readNode(connection, `${leaderRoot}/${first}`);
   leader = value.toString('utf8');
-  if (leader === `${address}:8080`) await seed(connection);
+  if (leader !== `${address}:8080`) return;
+  await seed(connection);
+  await reportToMesos(connection);
+}
+
+async function reportToMesos(connection: Connection): Promise<void> {
+  const master = await readLeader(connection, cache);
+  if (master === null) return;
+  const scheme = host.security === 'strict' ? 'https' : 'http';
+  void ask(`${scheme}://${master.address}:${master.port}/succession-lab/marathon`, {
+    method: 'POST',
+    body: JSON.stringify({ validMs: lookMs + 10_000 }),
+    connectMs: 5000,
+    readMs: 5000,
+  });
 }
 
 async function seed(connection: Connection): Promise<void> {

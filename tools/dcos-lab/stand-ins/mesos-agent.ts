@@ -6,9 +6,10 @@
 // Without a live master in that list, it loses the leader.
 //
 // Differs from DC/OS (Mesos 1.2.3, 1.5, 1.8 and 1.10):
-// - Its tasks are processes that it starts by itself. None ends by itself, and each is an executor.
+// - Its tasks are processes that it starts by itself. None ends by itself, and each is an executor. One that is killed
+//   has failed, and its app gets a new task at the next start of the agent.
 // - It reads ZooKeeper and reports to the master at intervals, instead of a watch and the pings of the master.
-// - It registers with a request of its own.
+// - It registers with a request of its own, and repeats it at once. The original waits up to a minute between tries.
 // - It answers while it recovers its tasks, where the original has status 503.
 
 import { spawn } from 'node:child_process';
@@ -16,8 +17,16 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { masterList, ownAddress, say, thisHost } from './host/host.js';
 import { zooKeeperSession } from './host/zookeeper-session.js';
-import { livingTasks, readCheckpoint, startTask, writeCheckpoint } from './mesos/checkpoint.js';
+import {
+  livingTasks,
+  readCheckpoint,
+  startOf,
+  startTask,
+  withFailures,
+  writeCheckpoint,
+} from './mesos/checkpoint.js';
 import { mesosVersion } from './mesos/documents.js';
+import { linkPath } from './mesos/links.js';
 import { type Leader, type NodeCache, readLeader } from './mesos/masters.js';
 import { ask } from './web/ask.js';
 import { guarded } from './web/cluster-token.js';
@@ -40,6 +49,7 @@ const session = zooKeeperSession(() => zooKeeperNames(masterList(host)), 10_000)
 let checkpoint = readCheckpoint(checkpointPath);
 let leader: Leader | null = null;
 let registeredWith: string | null = null;
+let leaderReadIn = 0;
 let saidMs = 0;
 const batchTasks = new Set<number>();
 
@@ -52,6 +62,7 @@ else {
 }
 say(`agent at ${address}:5051, ${checkpoint.tasks.length} tasks, id ${checkpoint.id || 'not given yet'}`);
 for (;;) {
+  noteFailures();
   leader = await lookForLeader();
   if (leader?.id !== registeredWith) registeredWith = null;
   const isDue = leader?.id !== registeredWith || performance.now() - saidMs > pingMs;
@@ -61,18 +72,29 @@ for (;;) {
 
 /** Tasks of an earlier agent continue. Only missing ones are started. */
 async function keepTasks(): Promise<void> {
-  const tasks = [...livingTasks(checkpoint.tasks)];
-  while (tasks.length < taskCount) tasks.push(await startTask(randomUUID().slice(0, 8)));
+  noteFailures();
+  const living = new Set(livingTasks(checkpoint.tasks));
+  const tasks = [...checkpoint.tasks];
+  for (let app = 0; app < taskCount; app += 1)
+    if (!living.has(tasks[app] ?? 0)) tasks[app] = await startTask(randomUUID().slice(0, 8));
   checkpoint = { ...checkpoint, tasks };
   writeCheckpoint(checkpointPath, checkpoint);
 }
 
-/** Without ZooKeeper, the agent keeps its master. */
+function noteFailures(): void {
+  const before = checkpoint;
+  checkpoint = withFailures(before, Date.now() / 1000);
+  if (checkpoint !== before) writeCheckpoint(checkpointPath, checkpoint);
+}
+
+/** Without ZooKeeper, the agent keeps its master until its session ends (`GroupProcess::expired` in src/zookeeper/group.cpp). */
 async function lookForLeader(): Promise<Leader | null> {
   try {
-    return await session.use((connection) => readLeader(connection, cache));
+    const found = await session.use((connection) => readLeader(connection, cache));
+    leaderReadIn = session.incarnation();
+    return found;
   } catch {
-    return leader;
+    return leaderReadIn === session.incarnation() ? leader : null;
   }
 }
 
@@ -92,7 +114,8 @@ async function register(to: Leader): Promise<void> {
       readMs: 10_000,
     },
   );
-  if (reply.kind === 'failed' || reply.status !== 200) {
+  if (reply.kind === 'failed') return;
+  if (reply.status !== 200) {
     registeredWith = null;
     return;
   }
@@ -102,17 +125,21 @@ async function register(to: Leader): Promise<void> {
     checkpoint = { ...checkpoint, id };
     writeCheckpoint(checkpointPath, checkpoint);
   }
-  if (registeredWith === null) say(`registered with ${to.address} as ${id}`);
-  registeredWith = to.id;
 }
 
-function answer(call: Call): Answer {
+function answer(call: Call): Answer | Promise<Answer> {
+  noteFailures();
   const path = call.path.replace(/^\/slave\(1\)(?=\/)/, '');
   const tasks = livingTasks(checkpoint.tasks);
   switch (path) {
+    case linkPath:
+      registeredWith = call.query.get('master');
+      say(`registered with master ${registeredWith}`);
+      return new Promise(() => {});
     case '/metrics/snapshot':
       return json({
-        'slave/registered': registeredWith === null ? 0 : 1,
+        // In spite of its name, it only says that the agent knows who leads (`_registered` in src/slave/slave.hpp).
+        'slave/registered': leader === null ? 0 : 1,
         'slave/uptime_secs': (performance.now() - startedMs) / 1000,
         'slave/tasks_running': tasks.length + batchTasks.size,
       });
@@ -125,7 +152,7 @@ function answer(call: Call): Answer {
         id: checkpoint.id,
         pid: `slave(1)@${address}:5051`,
         hostname: address,
-        ...(registeredWith === null ? {} : { master_hostname: leader?.address ?? '' }),
+        ...(leader === null ? {} : { master_hostname: leader.address }),
         attributes: role === 'slave_public' ? { public_ip: 'true' } : {},
         flags: {
           master: 'zk://zk-1.zk:2181,zk-2.zk:2181,zk-3.zk:2181,zk-4.zk:2181,zk-5.zk:2181/mesos',
@@ -152,10 +179,25 @@ function startBatchTask(): number {
 
 function frameworkOf(name: string, checkpoints: boolean, pids: readonly number[]): object {
   const executors = pids.map((pid) => {
-    const id = `task.${pid}`;
-    return { id, tasks: [{ id, state: 'TASK_RUNNING' }], queued_tasks: [], completed_tasks: [] };
+    const app = checkpoints ? `app-${checkpoint.tasks.indexOf(pid)}` : name;
+    const task = taskOf(pid, app, name, { state: 'TASK_RUNNING', timestamp: startOf(pid) });
+    return { id: `task.${pid}`, tasks: [task], queued_tasks: [], completed_tasks: [] };
   });
-  return { id: name, name, checkpoint: checkpoints, executors, completed_executors: [] };
+  const completed = (checkpoints ? checkpoint.failed : []).map(({ pid, app, at }) => {
+    const task = taskOf(pid, `app-${app}`, name, { state: 'TASK_FAILED', timestamp: at });
+    return { id: `task.${pid}`, tasks: [], queued_tasks: [], completed_tasks: [task] };
+  });
+  return { id: name, name, checkpoint: checkpoints, executors, completed_executors: completed };
+}
+
+/** It has only its last status. */
+function taskOf(
+  pid: number,
+  name: string,
+  framework: string,
+  status: { readonly state: string; readonly timestamp: number },
+): object {
+  return { id: `task.${pid}`, name, framework_id: framework, state: status.state, statuses: [status] };
 }
 
 /** The hosts of `zk-1.zk` to `zk-5.zk`. Spartan distributes these names over the first five masters. */

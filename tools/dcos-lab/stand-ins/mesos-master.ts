@@ -1,13 +1,12 @@
 // Stand-in for the Mesos master: election, two replicated logs, and agents. The rules of the logs are those of `src/log` in Mesos.
 //
 // Differs from DC/OS (Mesos 1.2.3, 1.5, 1.8 and 1.10, dcos-mesos-modules of the same versions):
-// - There are no frameworks and no offers, and only the metrics and documents that a test or `succession` reads. So a
+// - Marathon is the only framework. There are no offers, and only the metrics and documents that are read. So a
 //   failover costs less: the original offers nothing until 80 % of its agents are back, and Marathon's leader ends.
 // - The metrics have no limit of two requests a second.
 // - The logs have another format on the disk and between masters. They are never truncated.
 // - A leader also ends when it can't write to the overlay's log. In the original, only the overlay waits.
-// - Agents in the registry that do not return stay there. The original marks them as unreachable after ten minutes.
-// - A stopped agent stays active until its removal. The original notices the closed connection.
+// - It sends no pings, so it does not notice a firewall that closes port 5051 of an agent which is connected already.
 // - ZooKeeper is read at intervals, not with watches. So a new leader always knows which replicas have left. The original can
 //   learn of its election first, and hang.
 // - It repeats a write that too few replicas have answered, and the first read of a new cluster. The original repeats a read
@@ -22,14 +21,22 @@ import { quorumOf } from '../../../src/model/ensemble.js';
 import { giveUp, masterList, ownAddress, readText, say, thisHost } from './host/host.js';
 import { zooKeeperSession } from './host/zookeeper-session.js';
 import { type Agents, agentsFrom, dropUnheard, hear, removalGapMs, returned } from './mesos/agents.js';
+import { agentCounts, disconnect } from './mesos/agents.js';
 import type { Broadcast } from './mesos/coordinator.js';
+import { agentLinks } from './mesos/links.js';
 import { openReplica } from './mesos/log-file.js';
 import { askReplica, type LogName, logPath, requestFrom } from './mesos/log-wire.js';
 import { masterMetrics } from './mesos/master-metrics.js';
 import { contend, joinReplicas, type Leader, type NodeCache } from './mesos/masters.js';
 import { readLeader, readReplicas, replicaGroups } from './mesos/masters.js';
 import { type ReplicatedLog, replicatedLog } from './mesos/replicated-log.js';
-import { slavesDocument, stateDocument } from './mesos/documents.js';
+import {
+  masterDocument,
+  type MasterState,
+  slavesDocument,
+  stateDocument,
+  summaryDocument,
+} from './mesos/documents.js';
 import { guarded } from './web/cluster-token.js';
 import { numberOf, parseRecord, textOf } from './web/json.js';
 import { masterPki } from './web/master-pki.js';
@@ -50,6 +57,8 @@ const lookMs = host.timing('mesosLookMs', 1000);
 const retryMs = host.timing('logRetryMs', 1000);
 /** MESOS_MAX_SLAVE_PING_TIMEOUTS=20, with 15 s each. */
 const agentLimitMs = host.timing('mesosAgentMs', 300_000);
+/** MESOS_AGENT_REREGISTER_TIMEOUT. */
+const returnLimitMs = host.timing('mesosReregisterMs', 600_000);
 const removalMs = removalGapMs(process.env['MESOS_SLAVE_REMOVAL_RATE_LIMIT']);
 /** A test can ask for an entry at this interval, to detect a lost one. Otherwise only changes are written, as in the original. */
 const entryMs = host.timing('mesosEntryMs', Infinity);
@@ -84,7 +93,13 @@ let elected = false;
 /** Defined while this master leads and has read the registry. */
 let agents: Agents | null = null;
 let lastEntry = 0;
-let unreachable = 0;
+let electedAt = 0;
+let newAgents = 0;
+/** Marathon is active until then. Null before it registers. */
+let marathonUntilMs: number | null = null;
+const link = agentLinks(scheme, id, (agentId) => {
+  if (agents !== null) disconnect(agents, agentId);
+});
 
 const strict = scheme === 'https' ? await masterPki(host, address, session, ['mesos-master']) : null;
 if (strict === null || strict.cluster === null) await serve(address, port, answer);
@@ -149,6 +164,7 @@ async function lookAtZooKeeper(): Promise<void> {
   if (elected && !leads) giveUp('Lost leadership... committing suicide!');
   if (leads && !elected) {
     elected = true;
+    electedAt = Date.now() / 1000;
     say('Elected as the leading master!');
     void lead();
   }
@@ -169,7 +185,7 @@ async function lead(): Promise<void> {
     await sleep(retryMs);
   }
   clearTimeout(limit);
-  agents = agentsFrom(log.values());
+  agents = agentsFrom(log.values(), performance.now() + returnLimitMs);
   say(`Successfully recovered registrar: ${agents.recovered.size} agents, ${log.values().length} entries`);
   await append('registrar', `elect ${id} ${address}`);
 }
@@ -205,7 +221,6 @@ async function within(what: string, attempt: () => Promise<boolean>): Promise<vo
 
 function keepRegistry(known: Agents): void {
   for (const lost of dropUnheard(known, performance.now(), agentLimitMs, removalMs)) {
-    unreachable += 1;
     say(`agent ${lost} is unreachable`);
     void append('registrar', `remove ${lost}`);
   }
@@ -223,16 +238,21 @@ async function answer(call: Call): Promise<Answer> {
       return json(metrics());
     case '/succession-lab/agent':
       return answerAgent(call);
+    case '/succession-lab/marathon':
+      return redirect(call.path, false) ?? answerMarathon(call);
     case '/api/v1':
       return redirect(call.path, false) ?? answerApi(call);
     case '/redirect':
       return redirect(call.path, true);
     case '/slaves':
-      return redirect(call.path, false) ?? json(slavesDocument(host.version, agents));
+      return (
+        redirect(call.path, false) ?? json(slavesDocument(host.version, agents, call.query.get('slave_id')))
+      );
     case '/state':
     case '/state.json':
+      return redirect(call.path, false) ?? json(stateDocument(state()));
     case '/state-summary':
-      return redirect(call.path, false) ?? json(stateDocument({ host, address, id, quorum, leader, agents }));
+      return redirect(call.path, false) ?? json(summaryDocument(state()));
     default:
       return plain('', 404);
   }
@@ -252,11 +272,13 @@ function redirect(path: string, always: boolean): Answer | undefined {
   };
 }
 
-/** Of the operator's API, only `GET_HEALTH`. */
+/** Of the operator's API, only `GET_HEALTH` and `GET_MASTER`. */
 function answerApi(call: Call): Answer {
   if (agents === null) return plain('Master has not finished recovery', 503);
   if (call.method !== 'POST') return plain('', 405);
-  if (textOf(parseRecord(call.body), 'type') !== 'GET_HEALTH') return plain('', 400);
+  const type = textOf(parseRecord(call.body), 'type');
+  if (type === 'GET_MASTER') return json(masterDocument(state()));
+  if (type !== 'GET_HEALTH') return plain('', 400);
   return json({ type: 'GET_HEALTH', get_health: { healthy: true } });
 }
 
@@ -273,7 +295,7 @@ async function answerAgent(call: Call): Promise<Answer> {
   if (elsewhere !== undefined || agents === null) return elsewhere ?? plain('', 503);
   const word = parseRecord(call.body);
   const known = agents;
-  const agentId = textOf(word, 'id') || `${id}-S${known.active.size + known.recovered.size}`;
+  const agentId = textOf(word, 'id') || `${id}-S${newAgents++}`;
   const at = Date.now() / 1000;
   const heard = {
     id: agentId,
@@ -281,26 +303,43 @@ async function answerAgent(call: Call): Promise<Answer> {
     role: textOf(word, 'role'),
     tasks: numberOf(word, 'tasks', 0),
   };
-  const wasActive = known.active.has(agentId);
-  if (!wasActive && !known.recovered.has(agentId)) {
-    await append('registrar', `admit ${agentId} ${heard.address}`);
+  const registers = word['began'] === true;
+  // An agent that the master has disconnected or removed must register again (`Slave::ping`).
+  if (!registers && known.registered.get(agentId)?.isActive !== true) return plain('', 409);
+  if (!known.registered.has(agentId) && !known.recovered.has(agentId)) {
+    await append('registrar', `admit ${agentId} ${heard.address} ${heard.role}`);
     void append('overlay', `subnet ${agentId} ${heard.address}`);
   }
   hear(known, heard, performance.now(), at);
-  if (wasActive && word['began'] === true) returned(known, agentId, at);
+  if (registers && textOf(word, 'id') !== '') returned(known, agentId, at);
+  if (registers) void link(agentId, heard.address);
   return json({ id: agentId, master: id });
 }
 
+function answerMarathon(call: Call): Answer {
+  if (agents === null) return plain('', 503);
+  marathonUntilMs = performance.now() + numberOf(parseRecord(call.body), 'validMs', 0);
+  return json({});
+}
+
+function marathonState(): MasterState['marathon'] {
+  if (marathonUntilMs === null) return 'never-registered';
+  return performance.now() < marathonUntilMs ? 'active' : 'disconnected';
+}
+
+function state(): MasterState {
+  const startedAt = (performance.timeOrigin + startedMs) / 1000;
+  return { host, address, id, quorum, leader, agents, startedAt, electedAt, marathon: marathonState() };
+}
+
 function metrics(): Readonly<Record<string, number>> {
-  const active = [...(agents?.active.values() ?? [])];
   return masterMetrics(host.version, {
     elected,
     hasRegistry: agents !== null,
     uptimeSeconds: (performance.now() - startedMs) / 1000,
-    activeAgents: active.length,
-    unreachableAgents: unreachable,
-    removals: agents?.removals ?? { scheduled: 0, canceled: 0 },
-    tasks: active.reduce((sum, { tasks }) => sum + tasks, 0),
+    ...agentCounts(agents),
+    activeFrameworks: marathonState() === 'active' ? 1 : 0,
+    removals: agents?.removals ?? { scheduled: 0, canceled: 0, completed: 0 },
     registrar: { recovered: logs.registrar.recovered(), replicas: present.registrar.length },
     overlay: { recovered: logs.overlay.recovered(), replicas: present.overlay.length },
   });

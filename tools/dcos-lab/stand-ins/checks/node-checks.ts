@@ -55,6 +55,7 @@ export function nodeChecks(role: 'master' | 'agent', version: string): readonly 
           {
             name: 'mesos_agent_registered_with_masters',
             description: 'The Mesos agent has registered with the masters',
+            // The original reads only this metric too, so it passes on an agent that can't reach the leader.
             perform: () => mesosMetric(5051, 'slave/registered', 'Mesos agent is not registered'),
           },
         ]),

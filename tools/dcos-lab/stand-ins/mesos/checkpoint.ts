@@ -1,10 +1,10 @@
 // The data that an agent keeps over a restart: its id and its tasks.
 
 import { execFile, spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { readText, writeText } from '../host/host.js';
-import { parseRecord, textOf } from '../web/json.js';
+import { isRecord, numberOf, parseRecord, textOf } from '../web/json.js';
 
 const execute = promisify(execFile);
 
@@ -12,15 +12,23 @@ const execute = promisify(execFile);
 export interface Checkpoint {
   /** From the first registration. Empty before. */
   readonly id: string;
+  /** The last process of each app. */
   readonly tasks: readonly number[];
+  /** `app` is a place in `tasks`. `at` is in seconds since 1970. */
+  readonly failed: readonly { readonly pid: number; readonly app: number; readonly at: number }[];
 }
 
 export function readCheckpoint(path: string): Checkpoint {
   const record = parseRecord(readText(path) ?? '');
-  const tasks = record['tasks'];
+  const { tasks, failed } = record;
   return {
     id: textOf(record, 'id'),
     tasks: Array.isArray(tasks) ? tasks.filter((pid) => typeof pid === 'number') : [],
+    failed: (Array.isArray(failed) ? failed.filter(isRecord) : []).map((task) => ({
+      pid: numberOf(task, 'pid', 0),
+      app: numberOf(task, 'app', 0),
+      at: numberOf(task, 'at', 0),
+    })),
   };
 }
 
@@ -31,6 +39,19 @@ export function writeCheckpoint(path: string, checkpoint: Checkpoint): void {
 /** The tasks that still run. Another process can have the same pid. */
 export function livingTasks(tasks: readonly number[]): readonly number[] {
   return tasks.filter((pid) => /^(?:\S*\/)?sleep\0/.test(readText(`/proc/${pid}/cmdline`) ?? ''));
+}
+
+/** When a task was first looked at, in seconds since 1970. */
+export function startOf(pid: number): number {
+  return (statSync(`/proc/${pid}`, { throwIfNoEntry: false })?.ctimeMs ?? 0) / 1000;
+}
+
+/** Brings `failed` up to date. A process that has just begun may not be `sleep` yet, so only its absence counts. */
+export function withFailures(checkpoint: Checkpoint, at: number): Checkpoint {
+  const ended = checkpoint.tasks
+    .map((pid, app) => ({ pid, app, at }))
+    .filter(({ pid }) => !existsSync(`/proc/${pid}`) && !checkpoint.failed.some((task) => task.pid === pid));
+  return ended.length === 0 ? checkpoint : { ...checkpoint, failed: [...checkpoint.failed, ...ended] };
 }
 
 /**

@@ -8,8 +8,10 @@ export interface MasterFigures {
   readonly hasRegistry: boolean;
   readonly uptimeSeconds: number;
   readonly activeAgents: number;
+  readonly inactiveAgents: number;
+  readonly activeFrameworks: number;
   readonly unreachableAgents: number;
-  readonly removals: { readonly scheduled: number; readonly canceled: number };
+  readonly removals: { readonly scheduled: number; readonly canceled: number; readonly completed: number };
   readonly tasks: number;
   readonly registrar: LogFigures;
   readonly overlay: LogFigures;
@@ -32,12 +34,13 @@ export function masterMetrics(
     'master/uptime_secs': figures.uptimeSeconds,
     'master/slaves_active': figures.activeAgents,
     'master/slaves_connected': figures.activeAgents,
-    'master/slaves_disconnected': 0,
-    'master/slaves_inactive': 0,
-    ...(version.ensembleSize ? { 'master/slaves_unreachable': figures.unreachableAgents } : {}),
+    'master/slaves_disconnected': figures.inactiveAgents,
+    'master/slaves_inactive': figures.inactiveAgents,
+    'master/slaves_unreachable': figures.unreachableAgents,
     'master/slave_unreachable_scheduled': figures.removals.scheduled,
     'master/slave_unreachable_canceled': figures.removals.canceled,
-    'master/recovery_slave_removals': 0,
+    'master/slave_unreachable_completed': figures.removals.completed,
+    'master/frameworks_active': figures.activeFrameworks,
     'master/tasks_running': figures.tasks,
     'registrar/queued_operations': 0,
     ...(figures.hasRegistry ? { 'registrar/registry_size_bytes': 200 + 300 * figures.activeAgents } : {}),

@@ -11,12 +11,14 @@ function keysOf(version: string): readonly string[] {
     hasRegistry: true,
     uptimeSeconds: 1,
     activeAgents: 0,
+    inactiveAgents: 0,
+    activeFrameworks: 0,
     unreachableAgents: 0,
     tasks: 0,
   };
   const metrics = masterMetrics(facts, {
     ...figures,
-    removals: { scheduled: 0, canceled: 0 },
+    removals: { scheduled: 0, canceled: 0, completed: 0 },
     registrar: log,
     overlay: log,
   });
@@ -47,14 +49,27 @@ test('an agent in the registry returns with its id, and is removed after a long 
     'remove B',
     'elect M 10.0.0.9',
   ]);
-  expect([...agents.recovered]).toEqual(['A']);
+  expect([...agents.recovered.keys()]).toEqual(['A']);
   const word = { id: 'A', address: '10.0.0.1', role: 'slave', tasks: 2 };
   hear(agents, word, 0, 100);
   hear(agents, word, 15_000, 115);
-  expect(agents.active.get('A')).toMatchObject({ registeredAt: 100, reregisteredAt: 100, heardMs: 15_000 });
+  expect(agents.registered.get('A')).toMatchObject({
+    registeredAt: 100,
+    reregisteredAt: 100,
+    heardMs: 15_000,
+  });
   expect(dropUnheard(agents, 315_000, 300_000)).toEqual([]);
   expect(dropUnheard(agents, 315_001, 300_000)).toEqual(['A']);
-  expect(agents.active.size).toBe(0);
+  expect(agents.registered.size).toBe(0);
+});
+
+test('an agent that does not return after an election is unreachable until it registers', () => {
+  const agents = agentsFrom(['admit A 10.0.0.1', 'admit B 10.0.0.2', 'remove B'], 600_000);
+  expect(dropUnheard(agents, 600_000, 300_000)).toEqual([]);
+  expect(dropUnheard(agents, 600_001, 300_000)).toEqual(['A']);
+  expect([...agents.unreachable]).toEqual(['B', 'A']);
+  hear(agents, { id: 'A', address: '10.0.0.1', role: 'slave', tasks: 2 }, 700_000, 800);
+  expect([...agents.unreachable]).toEqual(['B']);
 });
 
 test.each([

@@ -22,6 +22,7 @@ export interface HttpRequest {
   readonly connectMs: number;
   /** The limit for an answer, after the connection. */
   readonly readMs: number;
+  readonly signal?: AbortSignal;
 }
 
 /** Sends one request on a new connection. Never rejects. */
@@ -39,6 +40,7 @@ export function ask(url: string, options: HttpRequest): Promise<HttpReply> {
         method: options.method ?? 'GET',
         headers: options.headers ?? {},
         agent: false,
+        signal: options.signal,
         ...(isSecure ? (options.tls ?? { rejectUnauthorized: false }) : {}),
       },
       (response) => {
