@@ -20,7 +20,7 @@ export interface DcosLabOptions {
   readonly publicAgents?: readonly string[];
   readonly variant?: 'open' | 'enterprise';
   readonly security?: 'disabled' | 'permissive' | 'strict';
-  /** `real` downloads Mesos, so its tests have the tag `long`. It has no tasks and no strict security. */
+  /** `real` downloads Mesos, so its tests have the tag `long`. It runs tasks (mesos-tasks.ts), but has no strict security. */
   readonly mesos?: 'stand-in' | 'real';
   /** Further durations in ms, by name. The defaults below are short, so that a test ends. */
   readonly timing?: Readonly<Record<string, number>>;

@@ -9,6 +9,7 @@ import {
 } from '../../../src/platforms/dcos/enterprise-places.js';
 import type { DcosVersion } from '../../../src/platforms/dcos/versions.js';
 import { quote } from '../../../src/remote/quote.js';
+import { possibleMastersFile } from '../real-mesos/place.js';
 import { generatorName } from '../stand-ins/installer/bootstrap-files.js';
 import type { LabFile } from '../stand-ins/installer/lab-order.js';
 import type { HostsFile } from './lab-file.js';
@@ -33,7 +34,7 @@ const settleLimitSeconds = 600;
 export async function installDcos(installation: DcosInstallation): Promise<string | undefined> {
   const { file, onProgress } = installation;
   const parts: readonly (readonly [string, () => Promise<string | undefined>])[] = [
-    ['installer', () => generate(installation)],
+    ['installer', async () => (await prepareFrameworks(installation)) ?? (await generate(installation))],
     [
       'masters installed',
       async () => (await placeKeys(installation)) ?? (await installAll(installation, file.masters, 'master')),
@@ -53,6 +54,12 @@ export async function installDcos(installation: DcosInstallation): Promise<strin
     onProgress(part, Date.now() - start);
   }
   return undefined;
+}
+
+async function prepareFrameworks({ directory, file }: DcosInstallation): Promise<string | undefined> {
+  if (file.dcos.mesos === 'stand-in') return undefined;
+  const hosts = [...file.masters, ...file.spares];
+  return must(directory, file.bootstrap, `cat >${possibleMastersFile}`, `${hosts.join('\n')}\n`);
 }
 
 async function generate({ directory, file, files }: DcosInstallation): Promise<string | undefined> {

@@ -36,7 +36,7 @@ const contentSchema = z.strictObject({
     customCa: z.boolean().default(false),
     /** Whether Exhibitor requires client certificates (`exhibitor_tls_enabled`, from 2.0 on). */
     exhibitorTls: z.boolean().default(false),
-    /** `real`: masters and agents of Mesos 1.4.3, which the lab downloads. They run no tasks. */
+    /** `real`: masters and agents of Mesos 1.4.3, which the lab downloads. They can run tasks. */
     mesos: z.enum(['stand-in', 'real']).default('stand-in'),
     /** Further keys of config.yaml. */
     config: z.record(z.string(), z.string()).default({}),

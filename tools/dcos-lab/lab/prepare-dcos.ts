@@ -11,8 +11,8 @@ import { bootstrapFiles } from '../stand-ins/installer/bootstrap-files.js';
 import type { LabFile } from '../stand-ins/installer/lab-order.js';
 import { findDistribution } from '../../../src/lab/processes/zookeeper-distribution.js';
 import { makeAuthority } from '../stand-ins/web/certificates.js';
-import { realMesosFolder } from '../real-mesos/place.js';
-import { realMesos } from '../real-mesos/real-mesos.js';
+import { mesosTasksFolder, realMesosFolder } from '../real-mesos/place.js';
+import { realMesos, taskPrograms } from '../real-mesos/real-mesos.js';
 import type { HostsFile } from './lab-file.js';
 import { type SharedFolder, superuser } from './lab-folder.js';
 
@@ -77,7 +77,10 @@ export async function prepareDcos(file: HostsFile): Promise<Preparation> {
   if (dcos.mesos === 'real') {
     const mesos = await realMesos();
     if (mesos.kind === 'missing') return missing(mesos.what, mesos.remedy);
-    shared.push({ here: mesos.folder, there: realMesosFolder });
+    shared.push(
+      { here: mesos.folder, there: realMesosFolder },
+      { here: taskPrograms, there: mesosTasksFolder },
+    );
   }
   return { kind: 'ready', version, shared, files };
 }

@@ -4,7 +4,8 @@
 //
 //   mesos master | agent        settings come from MESOS_* variables, as in the units of DC/OS
 //
-// Not wired up: modules, hooks, authorizers, TLS, a login to ZooKeeper, the rate limit of agent removals, executors.
+// Not wired up: modules, hooks, authorizers, TLS, a login to ZooKeeper, the rate limit of agent removals.
+// The library lacks the programs that an agent starts for a task. tasks/ has stand-ins for them.
 
 #include <cxxabi.h>
 #include <dlfcn.h>

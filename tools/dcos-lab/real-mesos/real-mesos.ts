@@ -10,6 +10,8 @@ import type { ImageResult } from '../image/image.js';
 
 /** This module also runs from `dist/dcos-lab.mjs`. */
 const sources = join(import.meta.dirname, '../real-mesos');
+/** The programs that run tasks. They need no build. */
+export const taskPrograms: string = join(sources, 'tasks');
 const limitMs = 10 * 60_000;
 
 const notice = `Downloading Mesos 1.4.3 with pip, once: the Python package mesos.scheduler.
