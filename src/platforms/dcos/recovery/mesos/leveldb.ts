@@ -6,6 +6,7 @@
 import { uncompress } from 'snappyjs';
 import { ByteCursor } from './byte-cursor.js';
 import { maskedCrc32c } from './crc32c.js';
+import { recordsIn } from './leveldb-records.js';
 
 /** `value` is null for a deletion. Of the writes to a key, the highest `sequence` counts. */
 interface Write {
@@ -32,7 +33,7 @@ export function levelDbValues(files: ReadonlyMap<string, Buffer>): readonly Buff
     ...tables
       .map(stem)
       .flatMap((name) => read(`${name}.${files.has(`${name}.sst`) ? 'sst' : 'ldb'}`, tableWrites)),
-    ...logs.flatMap((name) => read(name, (bytes) => recordsIn(bytes).flatMap(batchWrites))),
+    ...logs.flatMap((name) => read(name, (bytes) => recordsIn(bytes, 'log').flatMap(batchWrites))),
   ].sort((a, b) => Number(a.sequence - b.sequence));
   const newest = new Map(writes.map(({ key, value }) => [key.toString('latin1'), value]));
   return [...newest.values()].filter((value) => value !== null);
@@ -53,7 +54,7 @@ const editTags = { comparator: 1, log: 2, compactPointer: 5, deletedTable: 6, ne
 function liveFilesIn(manifest: Buffer): { readonly tables: readonly number[]; readonly firstLog: number } {
   const tables = new Set<number>();
   let firstLog: number | null = null;
-  for (const edit of recordsIn(manifest).map((record) => new ByteCursor(record)))
+  for (const edit of recordsIn(manifest, 'manifest').map((record) => new ByteCursor(record)))
     while (!edit.isAtEnd()) {
       // A number follows each tag: a length, a level, or the value itself.
       const [tag, number] = [edit.varint(), edit.varint()];
@@ -71,33 +72,6 @@ function liveFilesIn(manifest: Buffer): { readonly tables: readonly number[]; re
     }
   if (firstLog === null) throw new RangeError('no log');
   return { tables: [...tables], firstLog };
-}
-
-const logBlockSize = 32_768;
-const headerSize = 7;
-const fragments = { whole: 1, last: 4 };
-
-/** A crash can leave half of a record, or zeros, at the end. That write was never acknowledged. */
-function recordsIn(file: Buffer): readonly Buffer[] {
-  const records: Buffer[] = [];
-  const parts: Buffer[] = [];
-  for (let at = 0; at + headerSize <= file.length;) {
-    const room = logBlockSize - (at % logBlockSize);
-    if (room < headerSize) {
-      at += room;
-      continue;
-    }
-    const end = at + headerSize + file.readUInt16LE(at + 4);
-    if (end - at > room) throw new RangeError('wrong length');
-    if (end > file.length || file.subarray(at).every((byte) => byte === 0)) break;
-    requireChecksum(file.subarray(at + headerSize - 1, end), file.readUInt32LE(at));
-    parts.push(file.subarray(at + headerSize, end));
-    const fragment = file.readUInt8(at + headerSize - 1);
-    if (fragment === fragments.whole || fragment === fragments.last)
-      records.push(Buffer.concat(parts.splice(0)));
-    at = end;
-  }
-  return records;
 }
 
 function requireChecksum(bytes: Buffer, stored: number): void {
