@@ -9,28 +9,46 @@ import { hasCode } from './zookeeper/error.js';
 import type { Connector } from './connector.js';
 import { type LoadAccess, plainAccess } from './zookeeper/access.js';
 
-/** The metrics that say whether a master works. */
+/** The metrics that say whether a master works. They mean the same in Mesos 1.2.3, 1.4.3 and 1.11.0. */
 export const mesosMetrics = {
+  /** Only says that ZooKeeper names this master (`elected` in src/master/master.hpp). */
   elected: 'master/elected',
   /** Absent until the master has read its registry (`_registry_size_bytes` in src/master/registrar.cpp of Mesos). */
   registry: 'registrar/registry_size_bytes',
+  /**
+   * Timers, absent until the first read and the first write have succeeded. A new leader reads its registry, and then writes
+   * its own name to it. Until that write ends, it does no work and lists no agent (`RegistrarProcess::_recover`).
+   */
+  fetched: 'registrar/state_fetch_ms',
+  stored: 'registrar/state_store_ms',
+  /** Stays 1 until the process ends, also without a quorum (`LogProcess::_recovered` in src/log/log.cpp). */
   recovered: 'registrar/log/recovered',
 } as const;
 
 /** The state of a master's replica of one replicated log. */
 interface MesosLog {
-  /** Whether the replica votes, and holds all entries. */
+  /** Whether the replica votes. It can still lack entries that it has missed. */
   readonly recovered: boolean;
-  /** Number of known replicas, including itself; null before Mesos 1.4. */
+  /** The replicas that ZooKeeper names, and itself, whether they vote or not (src/log/log.hpp); null before Mesos 1.4. */
   readonly ensembleSize: number | null;
+}
+
+/**
+ * Why the journal of a leader does not show its last write. `unread`: the host gave no answer, so another try can help.
+ * `unavailable`: a lasting limit of its journal. `older`: the journal was read, but the write lies before its last lines.
+ */
+export interface UnseenWrite {
+  readonly kind: 'unread' | 'unavailable' | 'older';
+  readonly reason: string;
 }
 
 export interface MesosMasterReading {
   readonly elected: boolean;
   /** Whether it has read the registry from a quorum of replicas. An elected master can't work before that. */
   readonly hasRegistry: boolean;
-  /** Whether its writes to the registry hang or fail. The metrics do not show that. Absent: its log was not asked. */
+  /** Whether its writes to the registry hang or fail. The metrics show that only for the first one. Absent: not known. */
   readonly cannotWrite?: boolean;
+  readonly unseenWrite?: UnseenWrite;
   readonly registrar: MesosLog;
   /** Null where there is no overlay network. */
   readonly overlay: MesosLog | null;
@@ -59,7 +77,11 @@ export async function queryMesosMaster(
 type Leadership = Pick<MesosMasterReading, 'elected' | 'hasRegistry' | 'cannotWrite'>;
 
 export function leadershipIn(metrics: Readonly<Record<string, number>>): Leadership {
-  return { elected: metrics[mesosMetrics.elected] === 1, hasRegistry: mesosMetrics.registry in metrics };
+  return {
+    elected: metrics[mesosMetrics.elected] === 1,
+    hasRegistry: mesosMetrics.registry in metrics,
+    ...(mesosMetrics.fetched in metrics && !(mesosMetrics.stored in metrics) && { cannotWrite: true }),
+  };
 }
 
 /**

@@ -13,7 +13,8 @@ import { sampleStatus } from '../../support/sample-status.js';
 
 const votes = { 'master/elected': 0, 'registrar/log/recovered': 1, 'overlay/log/recovered': 1 };
 const stuck = { ...votes, 'master/elected': 1 };
-const leads = { ...stuck, 'registrar/registry_size_bytes': 200 };
+const fetched = { ...stuck, 'registrar/registry_size_bytes': 200, 'registrar/state_fetch_ms': 9 };
+const leads = { ...fetched, 'registrar/state_store_ms': 9 };
 const empty = { ...votes, 'registrar/log/recovered': 0 };
 const masters = ['zk1', 'zk2', 'zk3'];
 
@@ -48,6 +49,7 @@ async function statusWith(states: readonly State[]) {
 test.each<[string, State[], string, number, RegExp]>([
   ['all work', [leads, votes, votes], 'healthy', 1, /Tolerates 1 failure/],
   ['a stuck leader', [stuck, votes, votes], 'failing', 0, /systemctl restart dcos-mesos-master` on zk1/],
+  ['a leader whose first write hangs', [fetched, votes, votes], 'failing', 0, /can't write to its registry/],
   ['an empty replica', [leads, empty, votes], 'at-risk', 0, /registrar log has not recovered on zk2/],
   ['an empty overlay', [leads, votes, { ...votes, 'overlay/log/recovered': 0 }], 'at-risk', 0, /overlay log/],
   [
@@ -78,6 +80,7 @@ test.each<[string, State[], string, number, RegExp]>([
 
 test('the inventory does not ask a leader without its registry for the agents', async () => {
   expect(await findMesosLeader(masters, asking([votes, leads, votes]))).toMatchObject({ address: 'zk2' });
+  expect(await findMesosLeader(masters, asking([votes, fetched, votes]))).toHaveProperty('reason');
   expect(await findMesosLeader(masters, asking([votes, stuck, votes]))).toEqual({
     reason: expect.stringMatching(/zk2: .*not read its registry/) as unknown,
   });

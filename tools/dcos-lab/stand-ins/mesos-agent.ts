@@ -152,6 +152,7 @@ function answer(call: Call): Answer | Promise<Answer> {
         id: checkpoint.id,
         pid: `slave(1)@${address}:5051`,
         hostname: address,
+        start_time: (performance.timeOrigin + startedMs) / 1000,
         ...(leader === null ? {} : { master_hostname: leader.address }),
         attributes: role === 'slave_public' ? { public_ip: 'true' } : {},
         flags: {

@@ -90,7 +90,8 @@ const writing: Record<LogName, Promise<unknown>> = {
 let joined: { readonly incarnation: number; readonly contender: string } | null = null;
 let leader: Leader | null = null;
 let elected = false;
-/** Defined while this master leads and has read the registry. */
+let hasRegistry = false;
+/** Defined while this master leads, and has read and written the registry. */
 let agents: Agents | null = null;
 let lastEntry = 0;
 let electedAt = 0;
@@ -185,22 +186,28 @@ async function lead(): Promise<void> {
     await sleep(retryMs);
   }
   clearTimeout(limit);
+  hasRegistry = true;
+  await append('registrar', `elect ${id} ${address}`);
   agents = agentsFrom(log.values(), performance.now() + returnLimitMs);
   say(`Successfully recovered registrar: ${agents.recovered.size} agents, ${log.values().length} entries`);
-  await append('registrar', `elect ${id} ${address}`);
 }
 
 /** One entry at a time, each until a quorum has it. */
 function append(name: LogName, value: string): Promise<unknown> {
   const log = logs[name];
-  writing[name] = writing[name].then(() =>
-    within(`Failed to update ${name}: Failed to perform store`, async () => {
+  const note = (message: string): void => {
+    if (name === 'registrar') say(`${new Date().toISOString()} registrar.cpp:1] ${message}`);
+  };
+  writing[name] = writing[name].then(async () => {
+    note('Applied 1 operations in 0ns; attempting to update the registry');
+    await within(`Failed to update ${name}: Failed to perform store`, async () => {
       if (!log.recovered()) return false;
       const { kind } = await log.append(value);
       if (kind === 'lost') giveUp(`Failed to update ${name}: the coordinator was demoted`);
       return kind === 'written' || leadAndAppend(log, value);
-    }),
-  );
+    });
+    note('Successfully updated the registry in 1ms');
+  });
   return writing[name];
 }
 
@@ -335,7 +342,8 @@ function state(): MasterState {
 function metrics(): Readonly<Record<string, number>> {
   return masterMetrics(host.version, {
     elected,
-    hasRegistry: agents !== null,
+    hasRegistry,
+    hasStored: agents !== null,
     uptimeSeconds: (performance.now() - startedMs) / 1000,
     ...agentCounts(agents),
     activeFrameworks: marathonState() === 'active' ? 1 : 0,

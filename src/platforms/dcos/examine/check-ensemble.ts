@@ -60,7 +60,7 @@ export async function checkEnsemble(preflight: Preflight): Promise<CheckResult> 
         status,
         configuration,
         service,
-        mesos: await withLastWrite({ transport, signal }, address, mesos),
+        mesos: await withLastWrite({ transport, signal }, address, mesos, 'preflight'),
       };
     });
   let answers = await read();

@@ -84,3 +84,25 @@ test('a leader without its registry is a fault', () => {
     expect.stringMatching(/10\.0\.0\.1 .*not read its registry/),
   ]);
 });
+
+test.each([
+  ['unread', ['fault']],
+  ['unavailable', ['hint']],
+  ['older', []],
+] as const)('a journal of the leader that is %s is named: %j', (kind, problems) => {
+  const log = { recovered: true, ensembleSize: 1 };
+  const value = {
+    elected: true,
+    hasRegistry: true,
+    registrar: log,
+    overlay: log,
+    unseenWrite: { kind, reason: 'the reason' },
+  };
+  const result = judgeMesos(
+    { members: 1, strict: false, blockers: [] },
+    [{ address: '10.0.0.1', mesos: { kind: 'answered', value } }],
+    null,
+  );
+  expect(result.problems.map((problem) => problem.kind)).toEqual(problems);
+  expect(JSON.stringify(result)).toMatch(/not read.*the reason/);
+});

@@ -1,5 +1,5 @@
 import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
-import { hostFault } from '../../../engine/contract/host-problem.js';
+import { hostFault, hostHint } from '../../../engine/contract/host-problem.js';
 import { type Address, quorumOf } from '../../../model/ensemble.js';
 import type { MesosReplicas } from '../../../clients/mesos.js';
 import {
@@ -45,7 +45,9 @@ export function judgeMesos(
   // Without a quorum no log recovers, and every elected master gives up.
   const lacksQuorum = isBlocked && answers.length - waiting.length < quorumOf(members);
   const hidden = strict && replicas?.kind === 'forbidden' ? replicas : null;
-  const { election, faults } = mesosHealth(new Map(answers.map(({ address, mesos }) => [address, mesos])));
+  const { election, faults, unchecked } = mesosHealth(
+    new Map(answers.map(({ address, mesos }) => [address, mesos])),
+  );
   const findings: readonly MesosFinding[] = [
     ...faults.map((fault) => ({
       host: fault.host,
@@ -62,13 +64,19 @@ export function judgeMesos(
             remedy: electionRemedy(election),
           },
         ]),
+    ...unchecked.filter(({ kind }) => kind === 'unread').map((leader) => ({ ...leader, isExplained: false })),
     ...replicaFindings(answers, hidden === null ? replicas : null, isBlocked),
   ];
   const dead = blockers.join(', ');
   return checked(
-    findings
-      .filter((finding) => !finding.isExplained)
-      .map(({ host, seen, remedy = mesosLogRemedy('the host') }) => hostFault(host, seen, remedy)),
+    [
+      ...findings
+        .filter((finding) => !finding.isExplained)
+        .map(({ host, seen, remedy = mesosLogRemedy('the host') }) => hostFault(host, seen, remedy)),
+      ...unchecked
+        .filter(({ kind }) => kind === 'unavailable')
+        .map(({ host, seen, remedy }) => hostHint(host, seen, remedy)),
+    ],
     [
       ...(isBlocked
         ? [
@@ -80,6 +88,9 @@ export function judgeMesos(
         : [
             `Mesos' replicated logs have recovered on ${answers.map(({ address }) => address).join(', ')}, and one of them leads`,
           ]),
+      ...unchecked
+        .filter(({ kind }) => kind === 'older')
+        .map(({ host, seen }) => `not checked: ${host}: ${seen}`),
       ...(hidden === null
         ? []
         : [`not checked: the replicas of Mesos' log can't be counted: ${hidden.reason}`]),

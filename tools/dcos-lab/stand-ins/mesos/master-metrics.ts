@@ -6,6 +6,8 @@ export interface MasterFigures {
   readonly elected: boolean;
   /** Whether the master has read the registry, which only a leader does. */
   readonly hasRegistry: boolean;
+  /** Whether it has also written to the registry. */
+  readonly hasStored: boolean;
   readonly uptimeSeconds: number;
   readonly activeAgents: number;
   readonly inactiveAgents: number;
@@ -43,7 +45,10 @@ export function masterMetrics(
     'master/frameworks_active': figures.activeFrameworks,
     'master/tasks_running': figures.tasks,
     'registrar/queued_operations': 0,
-    ...(figures.hasRegistry ? { 'registrar/registry_size_bytes': 200 + 300 * figures.activeAgents } : {}),
+    ...(figures.hasRegistry
+      ? { 'registrar/registry_size_bytes': 200 + 300 * figures.activeAgents, 'registrar/state_fetch_ms': 1 }
+      : {}),
+    ...(figures.hasStored ? { 'registrar/state_store_ms': 1 } : {}),
     'registrar/log/recovered': figures.registrar.recovered ? 1 : 0,
     ...(version.ensembleSize ? { 'registrar/log/ensemble_size': figures.registrar.replicas } : {}),
     [overlay]: figures.overlay.recovered ? 1 : 0,

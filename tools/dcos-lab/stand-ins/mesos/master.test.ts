@@ -9,6 +9,7 @@ function keysOf(version: string): readonly string[] {
   const figures = {
     elected: true,
     hasRegistry: true,
+    hasStored: true,
     uptimeSeconds: 1,
     activeAgents: 0,
     inactiveAgents: 0,

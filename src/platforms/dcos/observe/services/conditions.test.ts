@@ -307,3 +307,18 @@ describe('a leader without its registry', () => {
     expect(seen('2.2.0', moment)).toMatchObject({ states: { 'mesos-leader': 'pass' }, stuck: [] });
   });
 });
+
+test.each([
+  ['unread', 'wait'],
+  ['unavailable', 'pass'],
+  ['older', 'pass'],
+] as const)(
+  'a journal of the leader that is %s: %s, with the reason and without a restart',
+  (kind, state) => {
+    const leader = { ...up('leader', to), mesos: { unseenWrite: { kind, reason: 'the reason' } } };
+    const others = Object.fromEntries([b, c, d, fresh].map((address) => [address, up('follower', to)]));
+    const gate = seen('1.9.10', { [a]: leader, ...others });
+    expect(gate).toMatchObject({ states: { 'mesos-leader': state, 'mesos-logs': 'pass' }, stuck: [] });
+    expect(gate.said).toMatch(/not read.*the reason/);
+  },
+);

@@ -180,11 +180,18 @@ function logsRecovered(
 
 function oneLeads(
   { expectation: { lists } }: GateMoment,
-  { election, voters }: MesosHealth,
+  { election, voters, unchecked: [unchecked] }: MesosHealth,
   canRecover: readonly Address[],
 ): Condition {
   const code = 'mesos-leader';
-  if (election.kind === 'leads') return condition(code, 'pass', election.master);
+  if (election.kind === 'leads') {
+    if (unchecked === undefined) return condition(code, 'pass', election.master);
+    const seen = `${election.master}; ${unchecked.seen}`;
+    // No wait ends a lasting limit of the journal.
+    return unchecked.kind === 'unread'
+      ? { ...condition(code, 'wait', seen), remedy: unchecked.remedy }
+      : condition(code, 'pass', seen);
+  }
   const waiting = { ...condition(code, 'wait', election.seen), remedy: electionRemedy(election) };
   if (election.kind !== 'stuck') return waiting;
   const { master } = election;

@@ -1,7 +1,12 @@
 // The one judgement of the Mesos masters, for gates, shortcuts, the preflight and `status`. Pure.
 
 import type { HttpAnswer } from '../../../../clients/http.js';
-import { mesosRole, stuckWords, type MesosMasterReading } from '../../../../clients/mesos.js';
+import {
+  mesosRole,
+  stuckWords,
+  type MesosMasterReading,
+  type UnseenWrite,
+} from '../../../../clients/mesos.js';
 import { compact } from '../../../../model/compact.js';
 import type { Address } from '../../../../model/ensemble.js';
 
@@ -19,11 +24,20 @@ export interface MesosFault {
   readonly seen: string;
 }
 
+/** A leader of which it is unknown whether its writes hang. */
+interface UncheckedLeader {
+  readonly kind: UnseenWrite['kind'];
+  readonly host: Address;
+  readonly seen: string;
+  readonly remedy: string;
+}
+
 export interface MesosHealth {
   readonly election: MesosElection;
   /** The masters whose replica of the registrar's log votes. */
   readonly voters: readonly Address[];
   readonly faults: readonly MesosFault[];
+  readonly unchecked: readonly UncheckedLeader[];
 }
 
 export function mesosHealth(answers: MesosAnswers): MesosHealth {
@@ -42,7 +56,19 @@ export function mesosHealth(answers: MesosAnswers): MesosHealth {
     ]).map((log) => ({ host, kind: 'log', seen: `${log} log has not recovered` }));
   });
   const voters = read.filter(({ registrar }) => registrar.recovered).map(({ host }) => host);
-  return { election: electionOf(read), voters, faults };
+  const unchecked = read.flatMap(({ host, unseenWrite }) =>
+    unseenWrite === undefined ? [] : [uncheckedLeader(host, unseenWrite)],
+  );
+  return { election: electionOf(read), voters, faults, unchecked };
+}
+
+function uncheckedLeader(host: Address, { kind, reason }: UnseenWrite): UncheckedLeader {
+  return {
+    kind,
+    host,
+    seen: `the last write of the Mesos leader was not read from its journal (${reason})`,
+    remedy: `check that \`sudo journalctl -n 20000 -u dcos-mesos-master\` on ${host} prints the log of Mesos within seconds: only that log shows a write that hangs`,
+  };
 }
 
 function electionOf(masters: readonly (MesosMasterReading & { readonly host: Address })[]): MesosElection {

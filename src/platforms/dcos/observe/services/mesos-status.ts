@@ -33,7 +33,7 @@ export function mesosStatus(answers: MesosAnswers): MesosStatus {
     works,
     leader: election.kind === 'leads' ? election.master : null,
     failureTolerance: works === 'yes' && surplus.length === 0 ? Math.max(0, sound.length - quorum) : 0,
-    findings: [...whole, ...surplus, ...faults.map(findingOfMaster)],
+    findings: [...whole, ...surplus, ...faults.map(findingOfMaster), ...journalFindings(health)],
   };
 }
 
@@ -68,6 +68,12 @@ function surplusFindings(answers: MesosAnswers): readonly MesosFinding[] {
   const most = Math.max(0, ...counts);
   const seen = `Mesos counts ${most} replicas of its log for ${countWords(answers.size, 'master')}`;
   return most > answers.size ? [{ effect: 'risk', host: null, seen, remedy: replicaRemedy }] : [];
+}
+
+function journalFindings({ unchecked }: MesosHealth): readonly MesosFinding[] {
+  return unchecked.flatMap(({ kind, ...finding }) =>
+    kind === 'unread' ? [{ effect: 'unchecked', ...finding }] : [],
+  );
 }
 
 function findingOfMaster(fault: MesosFault): MesosFinding {
