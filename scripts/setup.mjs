@@ -10,9 +10,10 @@ import { doJobs, execute, run, say, stop } from './jobs.mjs';
 import { missingNpmPackages, npmJobs } from './npm-packages.mjs';
 
 /**
- * `test` adds the npm packages of the tests to `run`, and `system` the programs that the other tiers need.
+ * `test` adds the npm packages of the tests to `run`, and `system` the programs that the other tiers need. The demos of
+ * DC/OS add only what their lab needs.
  *
- * @typedef {'run' | 'test' | 'system'} Purpose
+ * @typedef {'run' | 'test' | 'system' | 'demo' | 'real-mesos-demo'} Purpose
  */
 /** @typedef {import('./jobs.mjs').Job} Job */
 
@@ -53,6 +54,8 @@ const labPrograms = {
   faketime: 'faketime',
   'mkfs.ext4': 'e2fsprogs',
 };
+const demoPrograms = { ...labPrograms, ssh: 'openssh-client', openssl: 'openssl', mvn: 'maven' };
+const realMesosPrograms = { 'g++': 'g++', pip3: 'python3-pip' };
 
 /**
  * Returns the folder of the build. Ends the process when a step fails.
@@ -61,7 +64,8 @@ const labPrograms = {
  * @param {readonly string[]} debian the Debian packages to install
  */
 export async function setUp(purpose, debian = missingDebianPackages(purpose)) {
-  const choice = purpose === 'run' ? 'build' : 'all';
+  const choice = purpose === 'test' || purpose === 'system' ? 'all' : 'build';
+  const needsLab = purpose !== 'run' && purpose !== 'test';
   if (debian.length > 0 && hasApt()) say(`installing with apt-get: ${debian.join(' ')}`);
   const failures = await doJobs([
     ...npmJobs(choice),
@@ -71,10 +75,10 @@ export async function setUp(purpose, debian = missingDebianPackages(purpose)) {
   ]);
   for (const failure of failures) say(failure);
   // Without Java, `npm start` simulates the servers, and `npm test` leaves out its replacement.
-  if (failures.length > 0 && (purpose === 'system' || missingNpmPackages(choice).length > 0)) process.exit(1);
+  if (failures.length > 0 && (needsLab || missingNpmPackages(choice).length > 0)) process.exit(1);
   if (purpose === 'system' && !existsSync(join(root, 'node_modules', 'kerberos'))) installKerberos();
   const folder = await buildForCommand();
-  if (purpose === 'system' && run(process.execPath, [join(root, 'tools', 'dcos-lab', 'build.mjs')]) !== 0)
+  if (needsLab && run(process.execPath, [join(root, 'tools', 'dcos-lab', 'build.mjs')]) !== 0)
     stop('The DC/OS lab was not built: see above.');
   return folder;
 }
@@ -108,6 +112,8 @@ export function missingDebianPackages(purpose) {
     ...(purpose === 'system' ? pythonModules : [])
       .filter((name) => !existsSync(`/usr/lib/python3/dist-packages/${name}`))
       .map((name) => `python3-${name}`),
+    ...(purpose === 'demo' ? packagesOf(demoPrograms) : []),
+    ...(purpose === 'real-mesos-demo' ? packagesOf({ ...demoPrograms, ...realMesosPrograms }) : []),
     // Only root on Linux can run the DC/OS lab. Elsewhere its tests are skipped.
     ...(purpose === 'system' && process.platform === 'linux' && process.getuid?.() === 0
       ? packagesOf(labPrograms)

@@ -1,9 +1,14 @@
-// Bundles the lab: the command and the daemon, and one file without dependencies for each program that runs on a host.
+// Bundles the lab: the command, the demo and the daemon, and one file without dependencies for each program that runs on a host.
 
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { build } from 'esbuild';
-import { inlineShell } from '../../scripts/inline-shell.mjs';
+import { doJobs, stop } from '../../scripts/jobs.mjs';
+import { npmJobs } from '../../scripts/npm-packages.mjs';
+
+// A fresh clone has no bundler yet.
+for (const failure of await doJobs(npmJobs('build'))) stop(failure);
+const { build } = await import('esbuild');
+const { inlineShell } = await import('../../scripts/inline-shell.mjs');
 
 const folder = import.meta.dirname;
 const standIns = (await readdir(join(folder, 'stand-ins')))
@@ -28,7 +33,7 @@ const bundle = (entryPoints, packages) =>
   });
 
 const built = await Promise.all([
-  bundle({ 'dcos-lab': 'main.ts', daemon: 'machines/daemon.ts' }, 'external'),
+  bundle({ 'dcos-lab': 'main.ts', demo: 'demo.ts', daemon: 'machines/daemon.ts' }, 'external'),
   bundle(Object.fromEntries(standIns.map((name) => [`host/${name}`, `stand-ins/${name}.ts`])), 'bundle'),
 ]);
 for (const { path, contents } of built.flatMap(({ outputFiles }) => outputFiles)) {

@@ -1,25 +1,26 @@
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { CommandError, exitStatus } from '../../src/cli/exit-status.js';
 import { defaultHome } from '../../src/operations/state-folder.js';
 import type { OrderResult } from '../../src/lab/processes/daemon-client.js';
+import { quote } from '../../src/remote/quote.js';
+import type { HostsFile } from './lab/lab-file.js';
 import { hostsClusterPath, isHostsLab, sshConfigPath } from './lab/lab-folder.js';
 import { runInLab } from './lab/lab-process.js';
 import { giveOrder, hostsStatus, stopHosts, waitReady, wipeHost } from './lab/lab.js';
-import { bringUp } from './lab/up.js';
+import { sampleReplacement, whyIgnoreAudit } from './lab/sample-change.js';
+import { bringUp, labFileAt } from './lab/up.js';
 
 const bootLimitMs = 60_000;
+const exampleFile = 'tools/dcos-lab/examples/3-masters.yaml';
 
 /** Each command sets `process.exitCode` or throws a `CommandError`. */
 export function labProgram(): Command {
   const { env } = process;
   const program = new Command('dcos-lab')
     .description('Boot systemd hosts on this machine, with stand-ins for DC/OS on them (root on Linux).')
-    .option(
-      '--lab <folder>',
-      'folder of the lab',
-      join(env['SUCCESSION_HOME'] || defaultHome(env), 'labs', 'dcos'),
-    )
+    .option('--lab <folder>', 'folder of the lab', defaultFolder())
     .exitOverride();
   const folder = (): string => program.opts<{ lab: string }>().lab;
   const order = (name: string, description: string): Command =>
@@ -30,16 +31,18 @@ export function labProgram(): Command {
   program
     .command('up')
     .description('Boot the hosts of a file, and install DC/OS on them.')
-    .argument('<file>', 'such as tools/dcos-lab/examples/3-masters.yaml')
+    .argument('<file>', `such as ${exampleFile}`)
     .option('--bare', 'boot the hosts, and install nothing')
-    .action(async (file: string, options: { bare?: true }) => {
+    .action(async (path: string, options: { bare?: true }) => {
+      const file = await labFileAt(path);
       const trouble = await bringUp(folder(), file, options.bare === true ? 'bare' : 'dcos');
       await showStatus(folder());
       if (trouble !== undefined)
         throw refusal(
           `DC/OS was not installed: ${trouble}`,
-          'The hosts are up. Look at them, then: dcos-lab down',
+          `The hosts are up. Look at them, then: ${labCommand(folder(), 'down')}`,
         );
+      if (options.bare !== true) showNextCommands(folder(), file);
     });
   program
     .command('status')
@@ -98,6 +101,39 @@ export function labProgram(): Command {
   return program;
 }
 
+function defaultFolder(): string {
+  return join(process.env['SUCCESSION_HOME'] || defaultHome(process.env), 'labs', 'dcos');
+}
+
+/** A command for the lab in `directory`, as a person types it. */
+function labCommand(directory: string, ...words: readonly string[]): string {
+  return `npm run dcos-lab -- ${quote(...(directory === defaultFolder() ? [] : ['--lab', directory]), ...words)}`;
+}
+
+/**
+ * Whether `run` and `shell` give Succession the cluster file of the lab. A file of the user comes first. Tests and
+ * benchmarks start the lab without npm, and name their own files.
+ */
+function setsClusterFile(): boolean {
+  const { npm_lifecycle_event: script, SUCCESSION_CLUSTER: named } = process.env;
+  return script === 'dcos-lab' && named === undefined && !existsSync('succession.yaml');
+}
+
+function showNextCommands(directory: string, file: HostsFile): void {
+  const cluster = setsClusterFile() ? [] : ['--cluster', hostsClusterPath(directory)];
+  const succession = (args: readonly string[]): string =>
+    `  ${labCommand(directory, 'run', '--', './bin/succession', ...args, ...cluster)}`;
+  const replacement = sampleReplacement(file);
+  const lines = [
+    'Check the cluster:',
+    succession(['status']),
+    ...(replacement === null ? [] : ['Replace a master:', succession(replacement), `  ${whyIgnoreAudit}`]),
+    'Delete the lab:',
+    `  ${labCommand(directory, 'down')}`,
+  ];
+  process.stderr.write(`\n${lines.join('\n')}\n`);
+}
+
 /** Prints the lab. Returns whether it is up. */
 async function showStatus(directory: string, json = false): Promise<boolean> {
   const status = await hostsStatus(directory);
@@ -105,28 +141,30 @@ async function showStatus(directory: string, json = false): Promise<boolean> {
   else if (status.kind === 'none') process.stderr.write(`There is no lab in ${directory}.\n`);
   else if (status.kind === 'stale')
     process.stderr.write(
-      `The lab in ${directory} has ended, and none of its processes runs. Delete it: dcos-lab down\n`,
+      `The lab in ${directory} has ended, and none of its processes runs. Delete it: ${labCommand(directory, 'down')}\n`,
     );
   else {
     const rows = status.hosts.map(({ address, role, on, troubles }) =>
       [address.padEnd(15), role.padEnd(13), (on ? 'on' : 'off').padEnd(5), troubles.join(', ')].join('  '),
     );
     process.stdout.write(
-      `${rows.join('\n')}\ncluster file: ${hostsClusterPath(directory)}\nssh: npm run dcos-lab -- run -- ssh -F ${sshConfigPath(directory)} ADDRESS\n`,
+      `${rows.join('\n')}\ncluster file: ${hostsClusterPath(directory)}\nssh: ${labCommand(directory, 'run', '--', 'ssh', '-F', sshConfigPath(directory))} ADDRESS\n`,
     );
   }
   return status.kind === 'up';
 }
 
 async function enter(directory: string, command: readonly string[]): Promise<void> {
+  if (setsClusterFile()) process.env['SUCCESSION_CLUSTER'] = resolve(hostsClusterPath(directory));
   const status = await runInLab(upFolder(directory), command);
-  if (status === null) throw refusal(`the lab in ${directory} is down`, 'Start one: dcos-lab up FILE');
+  if (status === null)
+    throw refusal(`the lab in ${directory} is down`, `Delete it: ${labCommand(directory, 'down')}`);
   process.exitCode = status;
 }
 
 function upFolder(directory: string): string {
   if (isHostsLab(directory)) return directory;
-  throw refusal(`there is no lab in ${directory}`, 'Start one: dcos-lab up FILE');
+  throw refusal(`there is no lab in ${directory}`, `Start one: ${labCommand(directory, 'up', exampleFile)}`);
 }
 
 function report([verb, address]: readonly string[], result: OrderResult): void {

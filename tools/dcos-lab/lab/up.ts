@@ -2,11 +2,22 @@ import { deadline } from '../../../src/operations/cluster/cluster.js';
 import { CommandError, exitStatus } from '../../../src/cli/exit-status.js';
 import { duration } from '../../../src/model/duration.js';
 import { installDcos } from './install-dcos.js';
-import { readHostsFile } from './lab-file.js';
+import { type HostsFile, readHostsFile } from './lab-file.js';
 import { startHosts } from './lab.js';
 import { prepareDcos } from './prepare-dcos.js';
 
 const upLimitMs = 30 * 60_000;
+
+/** Throws a `CommandError` if the file is not valid. */
+export async function labFileAt(path: string): Promise<HostsFile> {
+  const read = await readHostsFile(path);
+  if (!read.ok)
+    throw new CommandError(
+      exitStatus.badInput,
+      read.faults.flatMap((fault) => [`${fault.place}: ${fault.message}`, `  ${fault.remedy}`]),
+    );
+  return read.value;
+}
 
 /**
  * Boots the hosts of a file and installs DC/OS on them. Returns the error if the installation fails. Throws a
@@ -14,16 +25,9 @@ const upLimitMs = 30 * 60_000;
  */
 export async function bringUp(
   directory: string,
-  path: string,
+  file: HostsFile,
   contents: 'dcos' | 'bare',
 ): Promise<string | undefined> {
-  const read = await readHostsFile(path);
-  if (!read.ok)
-    throw new CommandError(
-      exitStatus.badInput,
-      read.faults.flatMap((fault) => [`${fault.place}: ${fault.message}`, `  ${fault.remedy}`]),
-    );
-  const file = read.value;
   const dcos = contents === 'bare' ? null : await prepareDcos(file);
   if (dcos?.kind === 'missing') throw refusal(dcos);
   const shared = [...file.shared, ...(dcos?.shared ?? [])];
