@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import { CommandError, exitStatus } from '../../src/cli/exit-status.js';
 import { invariant } from '../../src/model/invariant.js';
+import { startDemoTasks } from './demo-tasks.js';
 import { hostsClusterPath } from './lab/lab-folder.js';
 import { runInLab } from './lab/lab-process.js';
 import { sampleReplacement, whyIgnoreAudit } from './lab/sample-change.js';
@@ -31,6 +32,9 @@ async function demonstrate(): Promise<void> {
   say(`== 1 of 4: boot the hosts, and install DC/OS ${file.dcos.version}`);
   const trouble = await bringUp(directory, { ...file, dcos: { ...file.dcos, mesos } }, 'dcos');
   if (trouble !== undefined) throw failure(`DC/OS was not installed: ${trouble}`);
+  if (mesos === 'real') say('Starting tasks on each agent, with a framework that checkpoints.');
+  const compareTasks = mesos === 'real' ? await startDemoTasks(directory, file) : undefined;
+  if (compareTasks === null) throw failure('Mesos has not started the tasks');
 
   say('== 2 of 4: check the cluster');
   await succession('status');
@@ -38,13 +42,19 @@ async function demonstrate(): Promise<void> {
   say(
     '== 3 of 4: replace a master, and update the agents',
     'The plan estimates the duration for real DC/OS. The stand-ins are much faster.',
+    'Without --soak 0, a run watches the cluster at its end, usually for an hour.',
     whyIgnoreAudit,
   );
-  await succession(...replacement, '--soak', '5s', '--yes');
+  await succession(...replacement, '--soak', '0', '--yes');
 
   say('== 4 of 4: check the result');
   await succession('status');
   await succession('agents', '--check');
+  if (compareTasks === undefined) return;
+  const { areKept, table } = await compareTasks();
+  say(...table);
+  if (!areKept) throw failure('the agents have other tasks than before');
+  say('Each task has kept its process.');
 }
 
 async function succession(...args: readonly string[]): Promise<void> {
