@@ -31,6 +31,7 @@ const examples: { readonly [Kind in NextCommand['kind']]: NextCommand & { readon
   recover: { kind: 'recover', lost },
   'try-recovery': { kind: 'try-recovery', lost },
   'recover-from-disk': { kind: 'recover-from-disk', host: 'zk1' },
+  backup: { kind: 'backup' },
   'restore-archive': { kind: 'restore-archive' },
   'restore-backup': { kind: 'restore-backup', run },
 };

@@ -17,7 +17,10 @@ import type { CommandContext } from '../terminal/terminal.js';
 export async function printPlan(
   context: CommandContext,
   plan: Plan,
-  about: Pick<SummaryContext, 'notes' | 'next' | 'assumesHealth' | 'notReady' | 'laterCommands'>,
+  about: Pick<
+    SummaryContext,
+    'notes' | 'next' | 'assumesHealth' | 'notReady' | 'laterCommands' | 'backup' | 'agentCount'
+  >,
 ): Promise<void> {
   const measured = context.output === 'json' ? null : await measuredTimes(context.home, plan);
   const obstacles = (about.notReady ?? []).map((obstacle) => `Not ready: ${obstacle}`);
@@ -46,7 +49,7 @@ export function printChecklist(
 export async function showPlan(
   context: CommandContext,
   plan: Plan,
-  about: Pick<SummaryContext, 'assumesHealth' | 'notReady' | 'laterCommands'> & {
+  about: Pick<SummaryContext, 'assumesHealth' | 'notReady' | 'laterCommands' | 'backup' | 'agentCount'> & {
     readonly notes: readonly string[];
   },
 ): Promise<void> {

@@ -20,7 +20,7 @@ export type NextCommand =
     }
   | { readonly kind: 'abandon' | 'approve' | 'watch' | 'show'; readonly run: string }
   | { readonly kind: 'status' | 'agents' }
-  | { readonly kind: 'restore-archive' }
+  | { readonly kind: 'backup' | 'restore-archive' }
   | { readonly kind: 'explain'; readonly code: string }
   /** Replaces each machine that is gone, and rebuilds the other servers. */
   | { readonly kind: 'repair'; readonly lost: readonly LostMember[] }
@@ -104,6 +104,8 @@ function wordsOf(next: NextCommand): readonly string[] {
     case 'recover':
     case 'try-recovery':
       return ['recover', ...replacements(next.lost)];
+    case 'backup':
+      return ['backup FILE'];
     case 'restore-archive':
       return ['recover --from-file FILE'];
     case 'recover-from-disk':
@@ -149,7 +151,8 @@ function replacements(lost: readonly LostMember[]): readonly string[] {
   );
 }
 
-function exchangeOptions(leaving: readonly Address[], joining: readonly Address[]): readonly string[] {
+/** The hosts at the same place of both lists replace each other. */
+export function exchangeOptions(leaving: readonly Address[], joining: readonly Address[]): readonly string[] {
   return [
     ...leaving.map((host, index) =>
       index < joining.length ? `--replace ${host}=${joining[index]}` : `--remove ${host}`,

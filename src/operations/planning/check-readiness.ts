@@ -25,6 +25,8 @@ import { zookeeperLock } from '../../servers/nodes/cluster-lock.js';
 import { pause } from '../../remote/pause.js';
 import { deepCheckLimitMs, within } from '../cluster/cluster.js';
 import type { OperationContext } from '../operate.js';
+import type { AnnotatedPlan } from '../operator.js';
+import { ownBackup } from '../../output/plan/backup-wording.js';
 import { givenUpDisksIn } from './given-up-disks.js';
 import type { OfferedCommand } from '../../engine/contract/next-command.js';
 
@@ -50,6 +52,7 @@ interface PlanReadiness {
   /** Remedies and hints, a sentence each. */
   readonly notes: readonly string[];
   readonly laterCommands: readonly OfferedCommand[];
+  readonly services: Pick<AnnotatedPlan, 'backup' | 'agentCount'>;
   readonly findings: readonly MemberFinding[];
 }
 
@@ -65,7 +68,7 @@ export async function checkReadiness(
 ): Promise<PlanReadiness> {
   const platform = cluster.platformFor(observers, plan);
   const givenUpDisks = givenUpDisksIn(plan, giveUpDisk);
-  const [{ readiness, used, findings, withOtherData }, snapshot] = await Promise.all([
+  const [{ readiness, used, findings, withOtherData }, snapshot, agentCount] = await Promise.all([
     within(deepCheckLimitMs, stop, (signal) =>
       examineFor(
         asObserved(platform, known),
@@ -75,7 +78,9 @@ export async function checkReadiness(
       ),
     ),
     within(30_000, stop, (signal) => snapshotFor(platform, plan, signal, known)),
+    countAgents(cluster, plan, stop),
   ]);
+  const backup = ownBackup(plan, file);
   const { kind, faults, hints } = readiness;
   const tasks = purpose === 'plan' ? cluster.runTasks(plan, observers).beforeRun() : [];
   const failure =
@@ -95,6 +100,7 @@ export async function checkReadiness(
       : null;
   return {
     findings,
+    services: { ...(backup !== undefined && { backup }), ...(agentCount !== null && { agentCount }) },
     laterCommands: hints.flatMap(({ laterCommands = [] }) => laterCommands),
     refusal: kind === 'not-ready' ? notReadyForPlan(readiness) : null,
     hostCheck: kind === 'ready' && used.length === 0 ? { atMs: performance.now(), withOtherData } : null,
@@ -105,6 +111,13 @@ export async function checkReadiness(
       ...hints.map(hintNote),
     ],
   };
+}
+
+/** The active agents that the cluster file selects. Null: not read. Only a sentence needs it, so it waits for no dead master. */
+async function countAgents({ agents }: LiveCluster, plan: Plan, stop: AbortSignal): Promise<number | null> {
+  if (agents === null || plan.down.length > 0) return null;
+  const found = await within(5000, stop, (signal) => agents({ masters: [], known: [], left: [] }, signal));
+  return found.kind === 'ok' ? found.value.addresses.length - found.value.down.length : null;
 }
 
 /** The part of a failure that a plan shows. */

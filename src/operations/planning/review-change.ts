@@ -100,7 +100,7 @@ export async function reviewChange(
     ...observerNotes(observers, cluster.hosts.listed),
     ...unmonitoredWords([...(snapshot?.services.values() ?? [])]),
   ]);
-  const { assumesHealth, notReady = [], laterCommands = [] } = planned;
+  const { assumesHealth, notReady = [], laterCommands = [], backup, agentCount } = planned;
   const review = {
     cluster: cluster.name,
     plan,
@@ -108,6 +108,8 @@ export async function reviewChange(
     assumesHealth,
     notReady,
     laterCommands,
+    ...(backup !== undefined && request.backup && { backup }),
+    ...(agentCount !== undefined && { agentCount }),
     risks: confirmedRisks(plan),
   };
   return { kind: 'ready', review, file, cluster, observers, snapshot, hostCheck };
@@ -151,6 +153,7 @@ async function provedPlan(
       notes: [...notes, ...readiness.notes],
       notReady: readiness.obstacles,
       laterCommands: readiness.laterCommands,
+      ...readiness.services,
     },
     snapshot,
     hostCheck: readiness.hostCheck,

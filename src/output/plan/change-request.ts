@@ -43,6 +43,7 @@ import {
   mesosSentences,
   soakSentences,
 } from './time-wording.js';
+import { agentSentences } from './agent-wording.js';
 import { risksOf } from './risks.js';
 import { aboutTime, type MeasuredTimes, sourceWords, timetable } from './timetable.js';
 import {
@@ -230,6 +231,7 @@ function serviceAnswer(plan: Plan): Answer {
     `Expect about ${secondsWords(unavailableMs)} without writes in ${countWords(elections, 'election')}${refusedNote(plan.expected)}, ${unavailableBasis(plan)}${longestWriteGapNote(plan)}.`,
     ...failedElectionSentences(plan),
     ...mesosSentences(plan, 'full'),
+    ...agentSentences(plan, 'full'),
   ].join(' ');
   if (stopped.length > 0)
     return {

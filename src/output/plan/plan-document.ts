@@ -18,14 +18,14 @@ import {
 } from './plan-sections.js';
 import { waysSection } from './refusal.js';
 import { shortcutsSection } from './shortcut-wording.js';
-import { plannedBlocks, type SummaryContext } from './summary.js';
+import { plannedBlocks, sideCommands, type SummaryContext } from './summary.js';
 import { sourceWords, timetable } from './timetable.js';
 import { headline, isExplored, proofWords, settingWords, wipeSentences } from './wording.js';
 import { sizeSentence } from './size-wording.js';
 
 /** The whole plan for a terminal, ending in a line break. */
 export function planText(plan: Plan, palette: Palette = plainPalette, about: SummaryContext = {}): string {
-  const { measured = null, notes = [], laterCommands = [], next = null, columns } = about;
+  const { measured = null, notes = [], next = null, columns } = about;
   const isPlanned = plan.stages.length > 0;
   const document = {
     blocks: isPlanned ? plannedBlocks(plan, about) : [paragraph(headline(plan)), memberTable(plan)],
@@ -41,7 +41,7 @@ export function planText(plan: Plan, palette: Palette = plainPalette, about: Sum
           ...(isPlanned ? [sourceWords(timetable(plan, measured)), sizeSentence(plan)] : []),
         ]),
       ),
-      ...laterCommands.flatMap(({ purpose, command }) => section(purpose, verbatim([command]))),
+      ...sideCommands(about).flatMap(({ purpose, command }) => section(purpose, verbatim([command]))),
       ...shortcutsSection(plan),
       ...clientsSection(plan),
       ...stepKindsSection(plan),

@@ -8,6 +8,7 @@ import { blocksText } from '../text/document-text.js';
 import { type Block, type Inline, list, paragraph, type Span, span, table } from '../text/document.js';
 import type { Palette } from '../text/palette.js';
 import { textColumns } from '../text/wrapped.js';
+import { agentSentences } from './agent-wording.js';
 import { disconnectionSentences, handoverBlocks } from './client-wording.js';
 import { confirmedRiskText } from './confirmed-risk-text.js';
 import { refusedNote } from '../../planner/wording.js';
@@ -35,6 +36,10 @@ export interface SummaryContext {
   readonly notReady?: readonly string[];
   /** The commands that bring back the disks which the run will keep, and that free their space. */
   readonly laterCommands?: readonly OfferedCommand[];
+  /** The command that saves ZooKeeper's data. Absent without a cluster, or if the run saves them itself. */
+  readonly backup?: OfferedCommand;
+  /** DC/OS: how many agents an update of the agents restarts. Absent if they were not read. */
+  readonly agentCount?: number;
   readonly next?: OfferedCommand | null;
   /** Width of the window. */
   readonly columns?: number;
@@ -46,12 +51,15 @@ export const summaryLimit = 25;
 /** A table has no more rows. */
 const maxRows = 9;
 
-/** The summary of any plan for up to nine members, in at most `summaryLimit` lines besides the commands for kept disks. */
+/** The summary of any plan for up to nine members, in at most `summaryLimit` lines besides the commands for a backup and for kept disks. */
 export function summaryLines(plan: Plan, palette: Palette, about: SummaryContext = {}): readonly string[] {
-  const { notes = [], notReady = [], laterCommands = [], next = null, columns = textColumns } = about;
+  const { notes = [], notReady = [], next = null, columns = textColumns } = about;
   const text = (...blocks: readonly Block[]): readonly string[] => blocksText(blocks, '', palette, columns);
   const purpose = `${next?.purpose}${notReady.length > 0 ? ' when all is ready' : ''}:`;
-  const later = laterCommands.flatMap((one) => [...text(paragraph(`${one.purpose}:`)), `  ${one.command}`]);
+  const later = sideCommands(about).flatMap((one) => [
+    ...text(paragraph(`${one.purpose}:`)),
+    `  ${one.command}`,
+  ]);
   const end = next === null ? [] : ['', ...text(paragraph(purpose)), `  ${next.command}`];
   const isPlanned = plan.stages.length > 0;
   const remarks = isPlanned ? [...warningsOf(plan), ...assumedLeaderSentences(plan)] : [];
@@ -69,6 +77,11 @@ export function summaryLines(plan: Plan, palette: Palette, about: SummaryContext
         summaryLimit - end.length - Math.min(items.flat().length, leastHelp),
       );
   return [...top, ...fitting(items, summaryLimit - top.length - end.length), ...later, ...end];
+}
+
+/** The commands that a plan shows besides the next one. */
+export function sideCommands({ backup, laterCommands = [] }: SummaryContext): readonly OfferedCommand[] {
+  return backup === undefined ? laterCommands : [backup, ...laterCommands];
 }
 
 /** Lines that a long counterexample leaves for what helps. */
@@ -93,7 +106,7 @@ function fitting(items: readonly (readonly string[])[], limit: number): readonly
 /** Verdict, change and cost. `rows`: the most rows of the table, in a summary. */
 export function plannedBlocks(
   plan: Plan,
-  { measured = null, assumesHealth = false, notReady: [obstacle] = [] }: SummaryContext,
+  { measured = null, assumesHealth = false, notReady: [obstacle] = [], agentCount }: SummaryContext,
   rows: number = Infinity,
 ): readonly Block[] {
   const steps = plan.stages.flatMap((stage) => stage.steps);
@@ -121,6 +134,7 @@ export function plannedBlocks(
       `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${isSummary ? '' : refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
       ...(isSummary ? [] : failedElectionSentences(plan)),
       ...(hasMesos ? mesos : disconnectionSentences(plan)),
+      ...agentSentences(plan, isSummary ? 'short' : 'full', agentCount),
       ...(isSummary ? shortcutSentences(plan) : []),
       `Duration: ${aboutTime(times.totalMs)}${soakNote(times.soakMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}${sizeNote(plan)}`,
     ]),

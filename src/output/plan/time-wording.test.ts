@@ -72,3 +72,30 @@ test.each(Object.entries(views))('the %s says which versions can then lose write
   );
   expect(named).toEqual(affected);
 });
+
+const summary = (shown: typeof plan, agentCount?: number): string =>
+  summaryLines(shown, plainPalette, agentCount === undefined ? {} : { agentCount })
+    .join(' ')
+    .replaceAll(/\s+/g, ' ');
+
+test.each(Object.entries({ ...views, summary }))(
+  'the %s says under which conditions tasks survive',
+  (_, view) => {
+    expect(view(plan)).toMatch(/Agents: all restart.*framework checkpoints.*10 min to register/);
+    const rebuild = planFrom({ ...dcosRequest, ...request, change: edits({ rebuild: ['10.0.0.2'] }) });
+    expect(view(rebuild)).toContain('Agents: none restarts');
+    expect(view({ ...plan, stages: [...plan.stages, ...rebuild.stages] })).toContain('Agents: all restart');
+    expect(view(plain)).not.toContain('Agents');
+  },
+);
+
+test('the summary counts the agents and their restarts', () => {
+  const round = { kind: 'agents', sentence: '' };
+  const plannedTasks = { beforeRun: [], stages: [{ before: [], after: [round, round] }], afterRun: [] };
+  expect(summary({ ...plan, plannedTasks }, 120)).toContain('Agents: 120 restart 2 times.');
+});
+
+test.each(Object.entries(views))('the %s names the backup that a run on DC/OS does not make', (_, view) => {
+  expect(view(plan)).toContain('succession backup FILE');
+  expect(view(plain)).not.toContain('succession backup FILE');
+});

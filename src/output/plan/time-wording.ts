@@ -48,12 +48,10 @@ export function mesosSentences(plan: Plan, extent: 'short' | 'full'): readonly s
   const gap = `about ${gapTime(ms)} without a leading Mesos master`;
   const longest = gapTime(longestMs) === gapTime(ms) ? ', in one gap' : `; longest gap ${gapTime(longestMs)}`;
   if (extent === 'short')
-    return [
-      `Mesos: about ${gapTime(ms)} without a leader${longest}. Tasks keep running, but none can start.`,
-    ];
+    return [`Mesos: about ${gapTime(ms)} without a leader${longest}. No task starts then.`];
   return [
     `Expect ${gap}${isLonger ? ` (${gapTime(refusedMs)} if Exhibitor refuses to start ZooKeeper at once)` : ''}${longest}.`,
-    'The services of DC/OS are out in that time: tasks keep running, but none can start.',
+    'The services of DC/OS are out in that time: no task can start, but the gap itself ends none.',
     ...(installations > 0
       ? [
           `Mesos waits for ${countWords(installations, 'installation')} of DC/OS, so slow hosts or downloads can add about ${gapTime(slowMs)}.`,
