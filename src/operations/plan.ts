@@ -19,7 +19,7 @@ const requestSchema = z.strictObject({
   ...soakField,
   /** The cluster file. Default, unless `current` or `ensemble` lists the members: `succession.yaml`. */
   cluster: lineSchema.optional(),
-  /** `genconf/config.yaml` of DC/OS, to compare its master list with the members. Without other members, it names them. */
+  /** `genconf/config.yaml` of DC/OS, to compare its master list with the members before or after the change. Without other members, it names them. */
   configuration: inputSchema.optional(),
   /** DC/OS: also return a checklist. The value is the variant, unless a cluster file says it. */
   byHand: z.enum(['open', 'enterprise']).optional(),
@@ -46,9 +46,9 @@ export function plan(options: PlanOptions, operator: Operator = {}): Promise<Pla
     // The module needs the YAML parser, and `plan` without a cluster starts faster without it.
     const current =
       named === null && !listsMembers && configuration !== undefined
-        ? (
-            await (await import('./planning/matching-master-list.js')).configuredMasters(configuration)
-          ).addresses.join()
+        ? await (
+            await import('./planning/matching-master-list.js')
+          ).currentInConfiguration(configuration, { ...request, platform: request.platform ?? 'dcos' })
         : request.current;
     const { byHand } = request;
     const change = { ...request, current, platform: platformFor(request) };

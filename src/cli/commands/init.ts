@@ -140,6 +140,7 @@ async function keepForOutage(context: CommandContext, cluster: LiveCluster): Pro
 async function describeDcos(context: CommandContext, options: InitOptions): Promise<void> {
   const starter = await dcosStarter(options);
   await writeNew(options.outputFile, starterFile(starter));
+  if (starter.warnings.length > 0) context.warn(...starter.warnings);
   const open = openPlaces(starter);
   context.say(
     `${options.outputFile}: ${starter.masters.length} masters of ${starter.name ?? 'a cluster without a name'}.`,

@@ -9,6 +9,7 @@ import {
   remoteGenconf,
   runningVersion,
 } from '../../platforms/dcos/discover/genconf-folder.js';
+import { presentMasters } from '../../platforms/dcos/discover/present-masters.js';
 import type { Starter } from '../../platforms/dcos/discover/starter-file.js';
 import type { Transport } from '../../remote/transport.js';
 import { transportFor } from '../../servers/connections/transport-for.js';
@@ -23,9 +24,13 @@ export interface DcosOptions extends AccessOptions {
 }
 
 const limitMs = 120_000;
+/** The machine of a future master may not exist yet. */
+const mastersMs = 10_000;
 
 /** What the folder and the masters tell. Throws bad input when the options do not name the folder. */
-export async function dcosStarter(options: DcosOptions): Promise<Starter> {
+export async function dcosStarter(
+  options: DcosOptions,
+): Promise<Starter & { readonly warnings: readonly string[] }> {
   const { genconf, bootstrap, directory, sshConfig } = options;
   if (
     (genconf === undefined) === (bootstrap === undefined) ||
@@ -54,9 +59,15 @@ export async function dcosStarter(options: DcosOptions): Promise<Starter> {
   const found = valueOf(foundCluster(folder.text, place, folder.generators));
   const user = sshUser ?? found.sshUser ?? undefined;
   const transport = transportOf(user, found.sshPort ?? undefined);
-  const version = await runningVersion({ transport, signal }, found.masters);
+  const { masters, warnings } = await presentMasters(
+    { transport, signal: deadline(mastersMs, signal) },
+    found.masters,
+  );
+  const version = await runningVersion({ transport, signal }, masters);
   return {
     ...found,
+    masters,
+    warnings,
     bootstrap: node ?? found.bootstrap,
     directory: folder.directory,
     version,

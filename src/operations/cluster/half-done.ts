@@ -23,6 +23,7 @@ import {
   targetCommands,
   resizeCommands,
 } from '../../output/status/server-lists.js';
+import { earlyEditNotes } from '../../output/status/early-edit.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { withFurtherHosts } from './observe-cluster.js';
 
@@ -77,7 +78,11 @@ export async function planStart(
     return { kind: 'half-done', current, target, snapshot };
   if (isTarget && others.length === 0) return { kind: 'one-list', current: only, snapshot };
   const ways = waysToOneList(markFiled(held, filed), snapshot, file);
-  return { kind: 'other-lists', lines: [...listLines(held), ...ways], snapshot };
+  return {
+    kind: 'other-lists',
+    lines: [...listLines(held), ...earlyEditNotes(cluster.platform, held), ...ways],
+    snapshot,
+  };
 }
 
 /** Only `--replicas` leads on, to one of the two sizes. */

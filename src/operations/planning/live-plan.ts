@@ -38,7 +38,7 @@ import { calculating, type OperationContext } from '../operate.js';
 import type { Planned } from '../operator.js';
 import { badInput, ProblemError } from '../problem.js';
 import { version } from '../version.js';
-import { type ChangeRequest, currentEnsemble, requestedChange } from './change-request.js';
+import { type ChangeRequest, currentEnsemble, namesChange, requestedChange } from './change-request.js';
 import { type KnownNames, namesOf, shortNameNotes, unusedPartNotes, withFullNames } from './full-names.js';
 import { addresses, oneAddress } from './typed-hosts.js';
 import { checkAgrees, namedDcos, assumedDependent } from './dcos-version.js';
@@ -72,7 +72,7 @@ export interface LivePlan {
 
 /**
  * Throws when the request is invalid, or the hosts are not ready for it. `configuration`: a `config.yaml` of
- * DC/OS whose master list must match the members.
+ * DC/OS whose master list must match the members before or after the change.
  */
 export async function planLive(
   context: OperationContext,
@@ -83,11 +83,23 @@ export async function planLive(
 ): Promise<LivePlan> {
   const given = named === null ? typed : withFullNames(typed, namesOf(named.cluster));
   if (named !== null) checkAgrees(given, named.cluster.platformVersion, named.file);
+  // An edited file tells which change is missing in the request.
+  if (named !== null && !namesChange(given)) await comparedList(configuration, named.cluster.ensemble, given);
   const live: PlanningFacts =
     named === null ? { current: currentEnsemble(given) } : await liveFacts(context, given, named);
   const request = withFullNames({ ...given, platform: live.platform ?? given.platform }, observedNames(live));
   const moves = named === null ? {} : await surveyedMoves(named.cluster, request, live, context.signal);
   return planChecked(context, { request, live: { ...live, ...moves }, named, purpose, configuration }, null);
+}
+
+async function comparedList(
+  configuration: Input | undefined,
+  current: Ensemble,
+  request: ChangeRequest,
+): Promise<readonly Address[] | undefined> {
+  if (configuration === undefined) return undefined;
+  // The module needs the YAML parser, and `plan` without a cluster starts faster without it.
+  return (await import('./matching-master-list.js')).matchingMasterList(configuration, current, request);
 }
 
 interface LiveRequest {
@@ -107,11 +119,7 @@ async function planChecked(
   const { signal } = context;
   const { request, live, named, purpose, configuration } = liveRequest;
   const { observers = [], closed = [], snapshot = null } = live;
-  // The module needs the YAML parser, and `plan` without a cluster starts faster without it.
-  const listed =
-    configuration === undefined
-      ? undefined
-      : await (await import('./matching-master-list.js')).matchingMasterList(configuration, live.current);
+  const listed = await comparedList(configuration, live.current, request);
   const measured = await measuredElections(context.home, versionFor(request, live));
   const serviceGate = dcosVersion(named?.cluster.platformVersion ?? '')?.bootstrapGate;
   const { kind, plan: forSmallTree } = planRequested(
@@ -167,6 +175,7 @@ async function planChecked(
     assumesHealth,
     notReady: readiness.obstacles,
     laterCommands: readiness.laterCommands,
+    ...readiness.services,
   };
   return { planned, snapshot, hostCheck: readiness.hostCheck };
 }

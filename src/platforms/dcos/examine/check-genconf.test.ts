@@ -28,10 +28,12 @@ beforeEach(async () => {
 
 afterEach(() => standIn.end());
 
-async function seen(): Promise<{ readonly faults: readonly string[]; readonly notes: readonly string[] }> {
+async function seen(
+  planned = plan,
+): Promise<{ readonly faults: readonly string[]; readonly notes: readonly string[] }> {
   const cluster = { ...testCluster, bootstrap: standIn.folder };
   const hosts = { cluster, transport: standIn.transport };
-  const { problems, notes } = await checkGenconf(preflightOf(hosts, plan, testTask().context));
+  const { problems, notes } = await checkGenconf(preflightOf(hosts, planned, testTask().context));
   return { faults: problems.map((fault) => fault.seen), notes };
 }
 
@@ -115,4 +117,12 @@ test('a generator of another version is a fault; the image name identifies the b
     faults: [],
     notes: expect.arrayContaining([expect.stringContaining('same build')]) as unknown,
   });
+});
+
+test('config.yaml may have the masters after the last of several stages', async () => {
+  const last = ['10.0.0.1', '10.0.0.25', '10.0.0.4'];
+  await writeFile(standIn.path('genconf/config.yaml'), standIn.config(last));
+  const second = { number: 2, from: after, ensemble: sortedEnsemble(last), fresh: ['10.0.0.25'] };
+  expect((await seen({ ...plan, stages: [...plan.stages, second] })).faults).toEqual([]);
+  expect((await seen()).faults).toContainEqual(expect.stringContaining('10.0.0.25 is not a master'));
 });

@@ -79,9 +79,10 @@ export async function checkGenconf(preflight: Preflight): Promise<CheckResult> {
 
 /** The first fault that prevents the change of the master list for a stage. */
 function editFaults({ text, fileName }: ConfigDocument, { from, stages }: ListedPlan): readonly Fault[] {
+  const last = addressesIn(stages.at(-1)?.ensemble ?? from);
   let edited = text;
   for (const stage of stages.length === 0 ? [{ from, ensemble: from }] : stages) {
-    const next = withMasterList(edited, fileName, addressesIn(stage.from), addressesIn(stage.ensemble));
+    const next = withMasterList(edited, fileName, addressesIn(stage.from), addressesIn(stage.ensemble), last);
     if (!next.ok) return next.faults;
     edited = next.value;
   }

@@ -24,6 +24,7 @@ describe('checkConfiguration', () => {
       'error misspelt-key master list',
       'error unknown-member master list, item 2',
       'error member-not-listed 172.31.18.152',
+      'error unexpected-list master list',
       'info file-order-differs master list',
     ]);
     const [, unknownHost] = checkConfiguration({ key: 'master list', addresses: excerpt }, live);

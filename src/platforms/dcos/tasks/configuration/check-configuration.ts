@@ -2,10 +2,11 @@
 
 import { nearMiss, parseAddress } from '../../../../model/address.js';
 import { duplicateAddresses, itemPlace } from '../../../../model/address-sets/address-list.js';
-import type { Address, Ensemble } from '../../../../model/ensemble.js';
+import { type Address, addressesIn, type Ensemble } from '../../../../model/ensemble.js';
 import type { Finding } from '../../../../planner/plan.js';
 import { faultFinding, fileOrderFinding } from '../../../../planner/findings/request-findings.js';
-import { masterListKey } from './master-list.js';
+import { sameAddresses } from './config-yaml.js';
+import { masterListKey, otherMastersFault } from './master-list.js';
 
 /** A master list as written in a configuration file. */
 interface ConfiguredList {
@@ -16,10 +17,17 @@ interface ConfiguredList {
 
 /**
  * Compares the key, each address, missing members and the order with the running ensemble. Empty when file
- * and cluster agree.
+ * and cluster agree, or when the file has the `target` of the change already.
  */
-export function* checkConfiguration({ key, addresses }: ConfiguredList, live: Ensemble): Iterable<Finding> {
-  const members = live.map((member) => member.address);
+export function* checkConfiguration(
+  { key, addresses }: ConfiguredList,
+  live: Ensemble,
+  target: Ensemble = live,
+): Iterable<Finding> {
+  const [present, future] = [addressesIn(live), addressesIn(target)];
+  const distinct = [...new Set(addresses)];
+  const matching = [present, future].find((list) => sameAddresses(list, distinct));
+  const members = matching ?? addressesIn(live, target);
   const absent = members.filter((address) => !addresses.includes(address));
   if (key !== masterListKey)
     yield {
@@ -36,7 +44,7 @@ export function* checkConfiguration({ key, addresses }: ConfiguredList, live: En
     // Text that is not an address has its own finding.
     if (!members.includes(address) && parsed[index]?.ok === true)
       yield unknownHost(address, itemPlace(key, index), absent);
-  for (const address of absent)
+  for (const address of absent.filter((one) => present.includes(one) && future.includes(one)))
     yield {
       rule: 'member-not-listed',
       severity: 'error',
@@ -44,9 +52,12 @@ export function* checkConfiguration({ key, addresses }: ConfiguredList, live: En
       message: `${address} is a member of the ensemble, but '${key}' does not list it.`,
       remedy: 'Add the member before you run the generator. Otherwise the generator removes it.',
     };
-  const known = [...new Set(addresses)].filter((address) => members.includes(address));
-  const byId = members.filter((address) => known.includes(address));
-  if (known.some((address, index) => address !== byId[index])) yield fileOrderFinding(key, members);
+  if (matching === undefined && malformed.length === 0)
+    yield faultFinding(otherMastersFault(key, distinct, present, future));
+  const sorted = matching ?? present;
+  const known = distinct.filter((address) => sorted.includes(address));
+  const byId = sorted.filter((address) => known.includes(address));
+  if (known.some((address, index) => address !== byId[index])) yield fileOrderFinding(key, sorted);
 }
 
 function unknownHost(address: Address, subject: string, absent: readonly Address[]): Finding {

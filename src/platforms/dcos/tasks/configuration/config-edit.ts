@@ -5,17 +5,19 @@ import { withLineFeeds } from '../../../../model/saved-text.js';
 import { indentContinuedLines } from '../../../../cluster-file/yaml-indentation.js';
 import { editList, type ListEdit } from '../../../../cluster-file/yaml-list.js';
 import { type ConfigDocument, readConfig, sameAddresses } from './config-yaml.js';
-import { editableList, masterListKey, unexpectedList } from './master-list.js';
+import { editableList, masterListKey, mastersOnlyIn, unexpectedList } from './master-list.js';
 
 /**
- * The text of config.yaml with the master list `target`. Every other byte stays. The file must list `present`
- * or `target`. A new address takes the line of the address that it replaces.
+ * The text of config.yaml with the master list `target`. Every other byte stays. The file must list `present`,
+ * `target`, or `last`: the masters after the last stage, which the operator may have written before the run.
+ * A new address takes the line of the address that it replaces.
  */
 export function withMasterList(
   text: string,
   fileName: string,
   present: readonly Address[],
   target: readonly Address[],
+  last: readonly Address[] = target,
 ): Checked<string> {
   const config = readConfig(text, fileName);
   if (!config.ok) return config;
@@ -23,7 +25,8 @@ export function withMasterList(
   if (!list.ok) return list;
   const { addresses } = list.value;
   if (sameAddresses(addresses, target)) return { ok: true, value: text };
-  if (!sameAddresses(addresses, present)) return { ok: false, faults: unexpectedList(list.value, present) };
+  if (!sameAddresses(addresses, present) && !sameAddresses(addresses, last))
+    return { ok: false, faults: unexpectedList(list.value, present, last) };
   const indented = indentContinuedLines(withLineFeeds(text));
   let { text: edited } = indented;
   for (const edit of editsBetween(addresses, target)) {
@@ -70,7 +73,7 @@ function otherKeys({ content }: ConfigDocument): unknown {
 }
 
 function editsBetween(present: readonly Address[], target: readonly Address[]): readonly ListEdit[] {
-  const outgoing = present.filter((address) => !target.includes(address));
+  const outgoing = mastersOnlyIn(present, target);
   const added = target.filter((address) => !present.includes(address));
   return [
     ...outgoing.map((item, index): ListEdit => {

@@ -20,6 +20,8 @@ export interface ConfigurationJob extends DcosHosts, HostReach {
   /** The masters before the stage. */
   readonly present: readonly Address[];
   readonly target: Ensemble;
+  /** The masters after the last stage of the plan. */
+  readonly last: readonly Address[];
   /** Path of config.yaml on the bootstrap node. */
   readonly file: string;
   readonly stage: number;
@@ -31,6 +33,7 @@ export function configurationJob(
   hosts: DcosHosts,
   stage: ConfiguredStage,
   context: TaskContext,
+  last: Ensemble = stage.ensemble,
 ): ConfigurationJob {
   return {
     ...hosts,
@@ -38,6 +41,7 @@ export function configurationJob(
     signal: context.signal,
     present: addressesIn(stage.from),
     target: stage.ensemble,
+    last: addressesIn(last),
     file: `${hosts.cluster.bootstrap.directory}/genconf/config.yaml`,
     stage: stage.number,
   };

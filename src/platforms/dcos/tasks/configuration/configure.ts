@@ -1,6 +1,6 @@
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { Task, TaskReading } from '../../../../engine/contract/task.js';
-import { addressesIn, sameEnsemble } from '../../../../model/ensemble.js';
+import { addressesIn, type Ensemble, sameEnsemble } from '../../../../model/ensemble.js';
 import type { Fault } from '../../../../model/fault.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { writeConfigScript } from './bootstrap-scripts.js';
@@ -37,9 +37,10 @@ import type { HostUnknown } from '../../../../engine/contract/observation.js';
 
 /**
  * The task before each stage: config.yaml lists the target, the generator has run, and every master can
- * download the result. A rollback runs the same task with both lists exchanged.
+ * download the result. A rollback runs the same task with both lists exchanged. `last`: the masters
+ * after the last stage of the plan.
  */
-export function configureTask(hosts: DcosHosts, stage: ConfiguredStage): Task {
+export function configureTask(hosts: DcosHosts, stage: ConfiguredStage, last?: Ensemble): Task {
   const { number, from, ensemble } = stage;
   const { address } = hosts.cluster.bootstrap;
   return {
@@ -48,8 +49,8 @@ export function configureTask(hosts: DcosHosts, stage: ConfiguredStage): Task {
     sentence: sameEnsemble(from, ensemble)
       ? `check that ${address} serves the configuration that the masters run`
       : `generate the configuration with the masters ${listInWords(addressesIn(ensemble))} on ${address}`,
-    check: (context) => checkConfigured(configurationJob(hosts, stage, context)),
-    perform: (context) => configure(configurationJob(hosts, stage, context)),
+    check: (context) => checkConfigured(configurationJob(hosts, stage, context, last)),
+    perform: (context) => configure(configurationJob(hosts, stage, context, last)),
   };
 }
 
@@ -58,12 +59,13 @@ async function checkConfigured(job: ConfigurationJob): Promise<TaskReading> {
   const genconf = await readGenconf(job);
   if (genconf.kind === 'unknown') return bootstrapUnknown(genconf.reason);
   const { text, sha, state } = genconf;
-  const edited = withMasterList(text, file, present, addressesIn(target));
+  const edited = withMasterList(text, file, present, addressesIn(target), job.last);
   if (!edited.ok) {
     const { message, seen, remedy } = describeFaults(job, edited.faults);
     return refused(message, { seen, expected: `a 'master_list' with ${listInWords(present)}`, remedy });
   }
-  if (edited.value !== text) return { kind: 'to-do', evidence: [`${file} lists ${listInWords(present)}`] };
+  if (edited.value !== text)
+    return { kind: 'to-do', evidence: [`${file} does not list ${listInWords(addressesIn(target))} yet`] };
   if (state?.configSha !== sha)
     return {
       kind: 'to-do',
@@ -166,12 +168,15 @@ async function writeMasterList(
   const { cluster, context, file, present, target } = job;
   const genconf = await readGenconf(job);
   if (genconf.kind === 'unknown') return unknown(genconf.reason);
-  const edited = withMasterList(genconf.text, file, present, addressesIn(target));
+  const edited = withMasterList(genconf.text, file, present, addressesIn(target), job.last);
   if (!edited.ok) {
     const { message, seen, remedy } = describeFaults(job, edited.faults);
     return failed(message, remedy, seen);
   }
-  const text = preferEarlier(edited.value, genconf.earlier, file);
+  // If the operator has edited the list before the run, the copy has the masters after the last stage.
+  const copy = withMasterList(genconf.earlier ?? '', file, job.last, addressesIn(target));
+  const earlier = copy.ok ? copy.value : genconf.earlier;
+  const text = preferEarlier(edited.value, earlier, file);
   const sha = sha256(text);
   const script = writeConfigScript(cluster.bootstrap, context.id, genconf.sha, sha);
   const written = await runOnBootstrap(job, script, text);
@@ -183,8 +188,8 @@ async function writeMasterList(
     `${file}: ${written.values.get('did') ?? ''}`,
     `sha256 ${genconf.sha} → ${sha}`,
     expected !== null &&
-      genconf.earlier !== null &&
-      genconf.earlier !== text &&
+      earlier !== null &&
+      earlier !== text &&
       'the file has later changes. They stay in it, and the masters do not get them',
   ]);
   return { kind: 'written', text, sha, evidence };

@@ -1,10 +1,11 @@
 // The master list in `genconf/config.yaml`, and what prevents a change of it.
 
+import { exchangeOptions } from '../../../../engine/contract/next-command.js';
 import { isAlias, isNode, isScalar, isSeq, type Pair, visit } from 'yaml';
 import * as z from 'zod';
 import { nearMiss, parseAddress } from '../../../../model/address.js';
 import { duplicateAddresses } from '../../../../model/address-sets/address-list.js';
-import type { Address } from '../../../../model/ensemble.js';
+import { type Address, byCodeUnit } from '../../../../model/ensemble.js';
 import { allOf, type Checked, type Fault, refuse } from '../../../../model/fault.js';
 import { jsonIn } from '../../../../model/json-text.js';
 import {
@@ -15,8 +16,10 @@ import {
   keyOf,
   lineOf,
   listInWords,
+  sameAddresses,
   pairsOf,
 } from './config-yaml.js';
+import { dcosTraits } from '../../traits.js';
 
 /** The key of the masters, as the generator reads it. */
 export const masterListKey = 'master_list';
@@ -49,21 +52,45 @@ export function editableList(config: ConfigDocument): Checked<EditableList> {
   return others.length === 0 ? list : { ok: false, faults: [...(list.ok ? [] : list.faults), ...others] };
 }
 
-/** The differences between the file's list and the masters of the cluster. */
+/** The masters that `other` lacks, in the order of their server ids. */
+export function mastersOnlyIn(one: readonly Address[], other: readonly Address[]): readonly Address[] {
+  return [...new Set(one)].filter((address) => !other.includes(address)).sort(byCodeUnit);
+}
+
+/** The options that lead from `present` to `listed`, such as `--replace A=B`. Empty if both have the same masters. */
+export function optionsOfEdit(present: readonly Address[], listed: readonly Address[]): string {
+  return exchangeOptions(mastersOnlyIn(present, listed), mastersOnlyIn(listed, present)).join(' ');
+}
+
+/** The fault of a list that has neither the `present` masters nor the `target` of the change. */
+export function otherMastersFault(
+  place: string,
+  addresses: readonly Address[],
+  present: readonly Address[],
+  target: readonly Address[],
+): Fault {
+  const after = sameAddresses(present, target) ? '' : `, and after the change ${listInWords(target)}`;
+  const isPossible = dcosTraits.sizes.includes(addresses.length);
+  return {
+    rule: 'unexpected-list',
+    place,
+    message: `The file lists ${listInWords(addresses)}. The masters of the cluster are ${listInWords(present)}${after}.`,
+    remedy: `Correct the list.${isPossible ? ` Or, if it has the masters that you want, name that change: ${optionsOfEdit(present, addresses)}` : ''}`,
+  };
+}
+
+/** The differences between the file's list and the masters of the cluster, before and after the change to `target`. */
 export function unexpectedList(
   { place, places, addresses }: EditableList,
   present: readonly Address[],
+  target: readonly Address[] = present,
 ): readonly Fault[] {
-  const unknown = addresses.filter((address) => !present.includes(address));
-  const missing = present.filter((address) => !addresses.includes(address));
+  const known = [...new Set([...present, ...target])];
+  const unknown = addresses.filter((address) => !known.includes(address));
+  const missing = known.filter((address) => !addresses.includes(address));
   const remedy = 'Correct the list.';
   return [
-    {
-      rule: 'unexpected-list',
-      place,
-      message: `The file lists ${listInWords(addresses)}. The masters of the cluster are ${listInWords(present)}.`,
-      remedy,
-    },
+    otherMastersFault(place, addresses, present, target),
     ...unknown.map((address): Fault => {
       const near = nearMiss(address, missing);
       return {
@@ -73,12 +100,14 @@ export function unexpectedList(
         remedy: near === undefined ? remedy : `Write ${near}.`,
       };
     }),
-    ...missing.map((address): Fault => ({
-      rule: 'member-not-listed',
-      place,
-      message: `The file does not list the master ${address}. The generator would remove it.`,
-      remedy,
-    })),
+    ...missing
+      .filter((address) => present.includes(address) && target.includes(address))
+      .map((address): Fault => ({
+        rule: 'member-not-listed',
+        place,
+        message: `The file does not list the master ${address}. The generator would remove it.`,
+        remedy,
+      })),
   ];
 }
 

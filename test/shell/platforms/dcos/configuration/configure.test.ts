@@ -34,9 +34,9 @@ function text(third: number): string {
   return standIn.config([`10.0.0.${third}`, '10.0.0.1', '10.0.0.2']);
 }
 
-function taskFor(stage: typeof forward, outputs: TaskOutputs = {}) {
+function taskFor(stage: typeof forward, outputs: TaskOutputs = {}, last = stage.ensemble) {
   const cluster = { ...testCluster, bootstrap: standIn.folder };
-  return inRun(configureTask({ cluster, transport: standIn.transport }, stage), outputs);
+  return inRun(configureTask({ cluster, transport: standIn.transport }, stage, last), outputs);
 }
 
 function inRun(task: Task, outputs: TaskOutputs = {}) {
@@ -113,6 +113,28 @@ describe('configureTask', () => {
       outputs: { configuration: { masters: ['10.0.0.1', '10.0.0.2', '10.0.0.3'], package: old } },
     });
   });
+
+  test.each(['goes on', 'is rolled back'])(
+    'the file has the masters of the second stage already, and the run %s',
+    async (way) => {
+      const old = await standIn.generate();
+      for (const address of ['10.0.0.1', '10.0.0.2']) await standIn.runsWith(address, old, before);
+      const masters = ['10.0.0.4', '10.0.0.1', '10.0.0.25'];
+      const [last, edited] = [sortedEnsemble(masters), standIn.config(masters)];
+      await writeFile(config(), edited);
+      expect(await taskFor(forward, {}, last).check()).toMatchObject({ kind: 'to-do' });
+      expect(await taskFor(forward, {}, last).perform()).toMatchObject({ kind: 'done' });
+      expect(await readFile(config(), 'utf8')).toBe(text(4));
+      const second = await taskFor(
+        way === 'goes on' ? { ...backward, ensemble: last } : backward,
+        {},
+        last,
+      ).perform();
+      expect(second.kind).toBe('done');
+      expect(second.evidence.join()).not.toContain('later changes');
+      expect(await readFile(config(), 'utf8')).toBe(way === 'goes on' ? edited : text(3));
+    },
+  );
 
   test('uses the state and the copy of config.yaml that release db89dd94 left', async () => {
     const old = await standIn.generate();
@@ -317,6 +339,8 @@ describe('backupTask', () => {
     expect(saw(await task.check())).toMatch(/^to-do/);
     await task.perform();
     expect(saw(await task.check())).toMatch(/^done: .*config\.yaml\.succession-r1-backup .*ZooKeeper/);
+    expect(saw(await task.check())).toContain('succession backup FILE --cluster succession.yaml');
+    expect(saw(await task.check())).not.toMatch(/\bstop/);
     expect(await readFile(standIn.path('genconf/config.yaml.succession-r1-backup'), 'utf8')).toBe(text(3));
   });
 
