@@ -192,10 +192,60 @@ test.each(changes)(
   async (more) => {
     const { checklist, text } = await checklistFor(more);
     const functions = checklist.items[1]?.commands[0]?.lines.join('\n') ?? '';
-    expect(functions).not.toMatch(/\bexit\b|\bset -|\t|<<|![^ =]/);
+    // In the block END of awk, it ends only awk.
+    expect(functions).not.toMatch(/(?<!END \{[^}']*)\bexit\b|\bset -|\t|<<|![^ =]/);
     const conditions = /^CONDITIONS='(.+?)'/m.exec(functions)?.[1]?.split(' ') ?? ['none'];
     const calls = (text.match(/(?<=^ +)(?:on|undo) \d.*/gm) ?? []).flatMap((line) => line.split(' && '));
     for (const call of [...conditions, ...calls]) expect(functions).toContain(`\n${call.split(' ')[0]}() `);
+  },
+);
+
+test.each([
+  runbook,
+  {
+    current: '172.31.16.60,172.31.18.152,172.31.29.145,172.31.29.82,172.31.31.63',
+    replace: ['172.31.31.63=172.31.31.70'],
+    leader: undefined,
+  },
+])(
+  'the first 60 lines point to the functions, name the backup, try the ports, and have step 1.1',
+  async (more) => {
+    const { document } = await checklistFor(more);
+    expect(documentText(document, plainPalette).split('\n').slice(0, 60).join(' ')).toMatch(
+      /"Functions".*succession backup FILE.*reaches_agents.*reaches_masters.*note_active.* on 1\.1 /,
+    );
+    expect(document.sections?.at(-1)?.title).toBe('Functions');
+  },
+);
+
+test.each([{}, { replace: [], add: ['10.0.0.4', '10.0.0.5'] }, ...changes])(
+  'agents are compared before each stop and at the end, but only where Mesos can lead and a note exists: %j',
+  async (more) => {
+    const { checklist } = await checklistFor(more);
+    const calls = checklist.items
+      .flatMap(({ commands, checks, isAppendix }) => (isAppendix ? [] : [...commands, ...checks]))
+      .flatMap(({ on, lines }) =>
+        lines
+          .join()
+          .split(' && ')
+          .map((call) => ({ on, call })),
+      );
+    const noted = new Set<string>();
+    let [canLead, isCompared] = [false, false];
+    for (const { on, call } of calls) {
+      if (call === 'note_active') noted.add(on);
+      if (call === 'is_empty') noted.delete(on);
+      if (/^(check|steady) /.test(call)) canLead = / (old|new)( |$)/.test(call);
+      if (call === 'active_again') {
+        expect({ on, canLead, hasNote: noted.has(on) }).toEqual({ on, canLead: true, hasNote: true });
+        isCompared = true;
+      }
+      if (/^(stop_master|update_master|update_agent)/.test(call)) {
+        expect(isCompared || !canLead, `${on}: ${call}`).toBe(true);
+        isCompared = false;
+      }
+    }
+    expect(calls.at(-1)?.call).toBe('active_again');
   },
 );
 

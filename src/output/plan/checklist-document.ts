@@ -30,12 +30,11 @@ export function checklistDocument(plan: Plan, { assumptions, items }: Checklist)
   const warnings = plan.findings.filter(
     ({ severity, rule }) => severity === 'warning' && !handoverRules.includes(rule),
   );
+  const ordered = items.toSorted((a, b) => Number(a.isAppendix ?? false) - Number(b.isAppendix ?? false));
   return {
     title: `By hand: ${planTitle(plan)}`,
     blocks: [
-      paragraph(
-        `Proof: ${proofWords(plan)}. It holds for this order, if each check passes before the next step.`,
-      ),
+      paragraph(`Proof: ${proofWords(plan)}. It holds for this order, if each check passes in its turn.`),
       stageTable(plan),
       list([
         timeSentence(plan),
@@ -45,7 +44,7 @@ export function checklistDocument(plan: Plan, { assumptions, items }: Checklist)
         ...warnings.map(({ message, remedy }) => `Warning: ${message} ${remedy}`),
       ]),
     ],
-    sections: [...new Set(items.map(headingOf))].flatMap((heading) =>
+    sections: [...new Set(ordered.map(headingOf))].flatMap((heading) =>
       section(heading, ...items.filter((item) => headingOf(item) === heading).flatMap(itemBlocks)),
     ),
   };

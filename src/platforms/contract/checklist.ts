@@ -29,6 +29,8 @@ export interface ChecklistItem {
   readonly checks: readonly HandCheck[];
   /** The heading that it shares with its neighbours. Absent: `title` is its heading. */
   readonly section?: string;
+  /** It is needed at its place among the items, but is so long that a document prints it last. */
+  readonly isAppendix?: true;
   /** The command for a new checklist, if a check finds another leader. */
   readonly planAgain?: string;
   /** The steps that undo a stage. They are no part of the change. */

@@ -13,6 +13,7 @@ import { run } from '../../support/commands/command.js';
 import { bootstrap, type DcosLab, type DcosLabOptions, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { innerProcess, startLabCommand } from '../../support/dcos-lab/hosts-lab.js';
 import { mesosHistory, overlaps } from '../../support/dcos-lab/mesos-history.js';
+import { keepingTasks } from '../../support/dcos-lab/mesos-tasks.js';
 
 const three = ['172.31.27.182', '172.31.27.57', '172.31.31.133'];
 const five = [...three, '172.31.31.150', '172.31.31.160'];
@@ -48,7 +49,7 @@ async function startLab(options: Partial<DcosLabOptions>): Promise<void> {
 
 async function type(host: string, text: string) {
   const stage = typed.stage === '' ? '' : `URL=${typed.url}; ${typed.stage} >/dev/null`;
-  const input = [typed.functions, stage, `{ ${text}; } 2>&1`].join('\n');
+  const input = [typed.functions, `AGENTS=${agent}`, stage, `{ ${text}; } 2>&1`].join('\n');
   const shell = `printf '%s\\n' ${quote(input)} | su - core -c 'bash -i' 2>/dev/null`;
   const { status, stdout } = await onHost(lab.folder, host, shell);
   return { status, stdout, verdict: stdout.trim().split('\n').at(-1) };
@@ -97,7 +98,7 @@ async function follow(lines: readonly Line[], masters: readonly string[]): Promi
       const hosts = [
         ...(label.match(/\d+(?:\.\d+){3}/g) ?? []),
         ...(label.includes('each master') ? masters : []),
-        ...(label.includes('each agent') ? [agent] : []),
+        ...(/each agent|chosen agents/.test(label) ? [agent] : []),
       ];
       expect(hosts, label).not.toEqual([]);
       await Promise.all(hosts.map((one) => passes(one, text)));
@@ -132,8 +133,9 @@ async function checklistFor(
   const lost = gone.flatMap((master) => ['--gone', master]);
   const checklist = await run(lab.home, 'plan', '--by-hand', variant, ...request, ...lost, '-o', 'markdown');
   expect(checklist.status, checklist.err).toBe(0);
+  expect(checklist.out.split('```')[0]).toContain('First paste the last section');
   const blocks = [...checklist.out.matchAll(/(?:^([^`\n].*)\n\n)?^```\n([^]*?)\n```$/gm)];
-  Object.assign(typed, { functions: blocks.shift()?.[2], url: '', stage: '' });
+  Object.assign(typed, { functions: blocks.pop()?.[2], url: '', stage: '' });
   let label = '';
   return blocks
     .map(([, paragraph, text = '']) => ({ label: (label = paragraph ?? label), text }))
@@ -278,6 +280,65 @@ describe.skipIf(whyNoHosts() !== null)('the jobs of the runbook, by the checklis
   });
 });
 
+describe.skipIf(whyNoHosts() !== null)('a firewall between the agents and the new master', () => {
+  const [added] = spares;
+  const dead = '172.31.20.12';
+  beforeAll(() => {
+    variant = 'open';
+    return startLab({ spares: [added], privateAgents: [agent, dead] });
+  });
+  afterAll(() => lab.end());
+
+  const open = () => lab.on(added, 'nft delete table inet site');
+  const close = (hook: string, rule: string) =>
+    lab.on(
+      added,
+      `nft 'add table inet site; add chain inet site c { type filter hook ${hook} priority 0; }; add rule inet site c ${rule}'`,
+    );
+  const fromAgents = 'ip saddr 172.31.20.0/24 tcp dport { 2181, 5050 }';
+
+  test('is noticed whether it drops or rejects, and the printed cure keeps the tasks', async () => {
+    const [first = ''] = three;
+    const to = three.with(2, added);
+    const mesosLeader = async () => (await type(first, 'leading_master')).stdout.trim();
+    await lab.on(dead, 'systemctl stop dcos-mesos-slave');
+    const lines = (await checklistFor(three, to)).filter((line) => !isUndo(line));
+    const indexOf = (call: string): number => lines.findIndex(({ text }) => text.includes(call));
+    const textOf = (call: string): string => lines[indexOf(call)]?.text ?? '';
+
+    await keepingTasks(lab, [agent], async () => {
+      for (const action of ['drop', 'reject with icmp type host-prohibited']) {
+        await close('input', `${fromAgents} ${action}`);
+        expect(await type(agent, textOf('reaches_masters'))).toMatchObject(stopped(`2181 of ${added}`));
+        await open();
+      }
+      await close('output', 'tcp dport 5051 drop');
+      expect(await type(added, textOf('reaches_agents'))).toMatchObject(stopped(`5051 of ${agent}`));
+      await open();
+
+      // This looks like a port on which nothing listens yet.
+      await close('input', `${fromAgents} reject with tcp reset`);
+      const next = indexOf('install_master') + 1;
+      await follow(lines.slice(0, next), to);
+      // The oldest candidate leads.
+      for (const master of to.filter((host) => host !== added))
+        await lab.on(master, 'systemctl restart dcos-mesos-master');
+      await expect.poll(mesosLeader, { timeout: 120_000 }).toBe(added);
+      await passes(first, 'check old old off new');
+      const step = lines[next] ?? { label: '', text: '' };
+      const end = await type(hostOf(step) ?? '', `WAIT=10; ${step.text}`);
+      expect(end).toMatchObject(stopped(`1 of 1 agents .*${agent}.* [45]\\d\\d s are left`));
+      expect(await type(agent, textOf('update_agent'))).toMatchObject(stopped(`2181 of ${added}`));
+
+      const [, leader = '', cure = ''] = /on (\S+), run '(.+?)'/.exec(end.verdict ?? '') ?? [];
+      expect(await type(leader, cure)).toMatchObject({ status: 0 });
+      await passes(first, 'active_again');
+      await open();
+      await follow(lines.slice(next), to);
+    });
+  });
+});
+
 describe.skipIf(whyNoHosts() !== null)('Enterprise, with a password for Exhibitor', sweep, () => {
   beforeAll(() => {
     variant = 'enterprise';
@@ -324,7 +385,9 @@ describe.skipIf(whyNoHosts() !== null)(
         to,
       );
       await passes(first, `certificates ${second}`);
-      await passes(agent, 'update_agent 1');
+      // The new master is not installed, so the agent must not ask for its ports.
+      await passes(agent, 'OLD=$OLD,$NEW; update_agent 1');
+      await passes(first, 'active_again');
       expect(await type(first, 'WAIT=0 TOKEN=; check old old old down')).toMatchObject({
         status: 1,
         verdict: expect.stringMatching(/^STOP: Mesos .* does not answer/) as string,

@@ -17,11 +17,18 @@ import { predict } from '../../../planner/predict/predict.js';
 import { prepareStages, type StageTask } from '../../../planner/verify/verify-plan.js';
 import { stageChange } from '../../../planner/wording.js';
 import { quote } from '../../../remote/quote.js';
-import { type Checklist, type ChecklistItem, checklistItem } from '../../contract/checklist.js';
+import {
+  type Checklist,
+  type ChecklistItem,
+  checklistItem,
+  type HandCheck,
+  type Note,
+} from '../../contract/checklist.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { hasAuthority, hasSharedSecret } from '../tasks/certificates/identity.js';
 import { cockroachCommand, etcdStatusCommand, manualLeave } from '../tasks/databases/remedies.js';
 import { storesOf } from '../tasks/databases/stores.js';
+import { mastersWithNote, notingMasters } from './active-check.js';
 import { handFunctions } from './hand-functions.js';
 import { forwardSteps, type HandStep, isServing, isVoting } from './hand-steps.js';
 import { planAgainCommand } from './plan-again.js';
@@ -30,7 +37,7 @@ import { type StepsBack, stepsBack } from './steps-back.js';
 import { usualGate } from '../../../planner/shortcuts.js';
 
 /** What the commands depend on. `bootstrap` is null without a cluster file. */
-export interface DcosSite extends Pick<DcosCluster, 'dcos'> {
+export interface DcosSite extends Pick<DcosCluster, 'dcos' | 'agentsRollout'> {
   readonly bootstrap: DcosCluster['bootstrap'] | null;
 }
 
@@ -56,11 +63,15 @@ export function dcosChecklist(site: DcosSite, plan: Plan): Checklist {
       settled[settled.indexOf(one) - 1]?.stage.number ?? 0,
       stage.number,
     );
+    const noted = mastersWithNote(stages.slice(0, stages.indexOf(one) + 1));
     const parts = [
       ...preparationItems(site, plan, stage),
       configurationItem(site, stage),
       startItem(site, plan, one),
-      ...steps.flatMap((step, index) => [...reinstallItems(stage, step), stepItem(site, stage, step, index)]),
+      ...steps.flatMap((step, index) => [
+        ...reinstallItems(stage, step),
+        stepItem(site, stage, step, index, noted),
+      ]),
       ...(settled.includes(one)
         ? itemsAfter(site, {
             ...stage,
@@ -68,6 +79,7 @@ export function dcosChecklist(site: DcosSite, plan: Plan): Checklist {
             fresh: sinceSettled.flatMap(({ fresh }) => fresh),
           })
         : []),
+      ...(one === stages.at(-1) ? noted.slice(0, 1).map((host) => lastCheckItem(stage, host)) : []),
       ...(back.length === 0 ? [noWayBackItem] : back.map((list) => wayBackItem(stage, list))),
     ];
     return parts.map((item) => ({ ...item, section: `Stage ${stage.number}: ${stageChange(stage)}` }));
@@ -92,7 +104,7 @@ function assumptionsOf({ dcos: { version, variant, security }, bootstrap }: Dcos
       : []),
     ...(variant === 'enterprise' && (bootstrap === null || security === 'strict')
       ? [
-          'Under strict security, set TOKEN to your login token in each shell. With security disabled, leave out the check of the certificates.',
+          'Strict security: set TOKEN to your login token in each shell. Security disabled: leave out "certificates".',
         ]
       : []),
   ];
@@ -100,17 +112,18 @@ function assumptionsOf({ dcos: { version, variant, security }, bootstrap }: Dcos
 
 function functionsItem(site: DcosSite, steps: readonly HandStep[]): ChecklistItem {
   return checklistItem('Functions', {
-    notes: ['Paste them into each bash that you open. That changes nothing yet.'],
+    isAppendix: true,
     commands: [{ on: 'each master and agent', lines: handFunctions(site, steps) }],
   });
 }
 
 const rulesItem = checklistItem('How to follow the stages', {
   notes: [
+    'First paste the last section, "Functions", into each bash that you open. That changes nothing yet.',
     'Run one line at a time, on the host that it names. Go on only if its output ends with OK. A check waits up to 5 minutes. After STOP, correct the cause, and repeat the line from the function that stopped.',
     'A check has one word for each master, the joining ones last. "old" or "new" is its server list. With "-zk" its Mesos needs a later step, and with "-waits" its ZooKeeper too. "down" and "off" do not run.',
     'To give a stage up, type BACK=yes on each master. Take the way back from the last step that has acted, without the lines of later steps. Before an update_master in it, and in any case at its end, run the generator with the former master_list, and set URL again. Then run healthy on each master. From a step without a way back, repair what fails, finish the stage, and plan the opposite change.',
-    'The update of an agent ends the tasks of frameworks that do not checkpoint. The runbook suggests a pause of 15 minutes before the agents, and of an hour after them.',
+    'The update of an agent ends the tasks of frameworks that do not checkpoint. Leave out agents that were dead before. The runbook suggests a pause of 15 minutes before the agents, and of an hour after them.',
   ],
 });
 
@@ -124,26 +137,45 @@ function preparationItems(site: DcosSite, plan: Plan, stage: Stage): readonly Ch
   const added = isFirst ? addressesIn(...stages.map(({ ensemble }) => ensemble)) : [];
   const empty = [...added.filter((host) => !formerMasters.includes(host)), ...wiped];
   const handover = handoverOf(plan);
-  const notes = compact([
-    isFirst && 'Save genconf/config.yaml, and the database of users and permissions if there is one.',
-    isFirst && !sameEnsemble(from, to) && 'Lower the TTL of the DNS names of the masters.',
+  const notes = compact<Note>([
+    isFirst && [
+      'With a cluster file, ',
+      { command: 'succession backup FILE' },
+      ' saves ZooKeeper while it runs. Save genconf/config.yaml, and any database of users and permissions.',
+      sameEnsemble(from, to) ? '' : ' Lower the TTL of the masters’ DNS names.',
+    ],
     isFirst &&
       gone.length > 0 &&
       `Make sure that ${formatList(gone)} can never start again with the old disk.`,
     isFirst &&
       plan.down.length > 0 &&
       usualGate(plan) === 'all' &&
-      'While a master is missing, Mesos can’t start on one that was restarted or installed since. Until the last installation, add "-zk" to its word in the checks; to each "old" and "new" if Mesos has no quorum.',
+      'While a master is missing, Mesos can’t start on one that was restarted or installed since. Until the last installation, add "-zk" to its word in the checks; to each "old" and "new" if Mesos has no quorum, and then leave out active_again.',
     wiped.length > 0 && reinstallNote(wiped),
+    empty.length > 0 && sampleNote,
     handover?.stage === stage &&
       `No master of the start serves from step ${handover.lastStep.id} on. Go on only when DNS names, load balancers and clients know the new masters. This connection string is valid until the end: ${lastingConnectionString(plan)}`,
   ]);
   if (notes.length === 0) return [];
-  const checks = empty.map((host) => okCheck(host, 'is_empty'));
+  const checks = empty.map(newHostCheck);
   return [
     checklistItem(`Prepare stage ${stage.number}`, { notes, checks }),
+    ...portItems(empty),
     ...(isFirst ? auditItems(site, plan) : []),
   ];
+}
+
+const sampleNote =
+  'Choose one active agent of each subnet. On each new master, name them: AGENTS=ADDRESS,ADDRESS';
+
+function newHostCheck(host: Address): HandCheck {
+  return okCheck(host, 'is_empty', 'reaches_agents');
+}
+
+function portItems(newMasters: readonly Address[]): readonly ChecklistItem[] {
+  if (newMasters.length === 0) return [];
+  const checks = [okCheck('the chosen agents', ['reaches_masters', ...newMasters].join(' '))];
+  return [checklistItem('Firewalls', { checks })];
 }
 
 function auditItems(site: DcosSite, { from, to, down }: Plan): readonly ChecklistItem[] {
@@ -156,8 +188,7 @@ function auditItems(site: DcosSite, { from, to, down }: Plan): readonly Checklis
   return compact([
     canPass && checklistItem('Health checks', { checks: living.map((host) => okCheck(host, 'healthy')) }),
     leaving.length > 0 &&
-      checklistItem('Hard-coded addresses', {
-        notes: ['Also search outside the cluster.'],
+      checklistItem('Hard-coded addresses (also search outside the cluster)', {
         checks: [
           okCheck(at(living, 0), `not_in_apps ${pattern}`),
           ...[...staying, 'each agent'].map((on) => okCheck(on, `not_in_files ${pattern}`)),
@@ -175,9 +206,18 @@ function startItem(site: DcosSite, plan: Plan, { stage, stageState, steps }: Han
   const { leader } = predict(stageState);
   invariant(leader !== null, `the ensemble serves before stage ${stage.number}`);
   const command = planAgainCommand(site, plan, stage);
-  const check = okCheck(leader, checkCall(at(steps, 0).before), `leads ${leader}`);
+  const noting = notingMasters({ stage, steps });
+  // After the first step the check fails, so this line can't replace the note by a worse one.
+  const calls = compact([
+    checkCall(at(steps, 0).before),
+    `leads ${leader}`,
+    noting.length > 0 && 'note_active',
+  ]);
   return checklistItem(`Before stage ${stage.number}`, {
-    checks: [{ ...check, otherwise: `${check.otherwise} If another master leads: ${command}` }],
+    checks: [...new Set([leader, ...noting])].map((host) => {
+      const check = okCheck(host, ...calls);
+      return { ...check, otherwise: `${check.otherwise} If another master leads: ${command}` };
+    }),
     planAgain: command,
   });
 }
@@ -217,16 +257,24 @@ function reinstallItems({ from }: Stage, { id, kind, host }: HandStep): readonly
   const notes = [
     reinstallNote([host]),
     'There is no way back from here. Repeat the functions, URL and the line "stage" there.',
+    sampleNote,
   ];
   return [
-    checklistItem(`Before ${id}: ${host} must be empty`, { notes, checks: [okCheck(host, 'is_empty')] }),
+    checklistItem(`Before ${id}: ${host} must be empty`, { notes, checks: [newHostCheck(host)] }),
+    ...portItems([host]),
   ];
 }
 
-function stepItem(site: DcosSite, stage: Stage, step: HandStep, index: number): ChecklistItem {
+function stepItem(
+  site: DcosSite,
+  stage: Stage,
+  step: HandStep,
+  index: number,
+  noted: readonly Address[],
+): ChecklistItem {
   const { id, kind, host, after } = step;
   const { reason, failureTolerance } = at(stage.steps, index);
-  const { commands, checks } = stepCommands(stage, step, 'on');
+  const { commands, checks } = stepCommands(stage, step, 'on', noted);
   // The health checks need all services, and a database from which the outgoing master was removed.
   const canPass =
     (kind === 'update' || kind === 'install') &&
@@ -250,7 +298,7 @@ const noWayBackItem = checklistItem('Way back', {
 
 function wayBackItem(stage: Stage, back: StepsBack): ChecklistItem {
   const wayBack = back.steps.map((step) => {
-    const { commands, checks } = stepCommands(stage, step, 'undo');
+    const { commands, checks } = stepCommands(stage, step, 'undo', []);
     // The new master may have voted in the place of these.
     const returning = step.kind === 'fence' ? missingFrom(stage.ensemble, stage.from) : [];
     const emptied = returning.map((host) => guardedLine('undo', step.id, host, ['set_logs_aside']));
@@ -275,15 +323,16 @@ function itemsAfter(site: DcosSite, stage: Stage): readonly ChecklistItem[] {
   // No other host can see that a fence was left out.
   const fences = stage.steps
     .filter(({ kind, host }) => kind === 'fence' && !masters.includes(host))
-    .map(({ host }) => ({
-      ...okCheck(host, 'is_fenced'),
-      ...guardedLine('on', String(stage.number), host, ['is_fenced']),
-    }));
+    .map(({ host }) => guardedCheck(stage.number, host, 'is_fenced'));
   return [
     ...databaseItems(site, stage),
     checklistItem(`Check stage ${stage.number}`, { checks: [...checks, ...fences] }),
     ...agentItems(stage),
   ];
+}
+
+function guardedCheck(stage: number, host: Address, call: string): HandCheck {
+  return { ...okCheck(host, call), ...guardedLine('on', String(stage), host, [call]) };
 }
 
 function databaseItems(site: DcosSite, { number, from, ensemble }: Stage): readonly ChecklistItem[] {
@@ -322,11 +371,15 @@ function agentItems({ number, from, ensemble }: Stage): readonly ChecklistItem[]
   return [checklistItem(`After stage ${number}: update the agents`, { commands })];
 }
 
+function lastCheckItem({ number }: Stage, host: Address): ChecklistItem {
+  return checklistItem('Agents and frameworks', { checks: [guardedCheck(number, host, 'active_again')] });
+}
+
 function dnsItems({ from, to }: Plan): readonly ChecklistItem[] {
   if (sameEnsemble(from, to)) return [];
   const left = missingFrom(to, from);
   const notes = [
-    `Let DNS names and load balancers point to ${formatList(addressesIn(to))}.`,
+    `Point DNS and load balancers to ${formatList(addressesIn(to))}.`,
     ...(left.length === 0 ? [] : [`Never start DC/OS again on ${formatList(left)}.`]),
     'If you have a cluster file of Succession, write the new masters into it.',
   ];

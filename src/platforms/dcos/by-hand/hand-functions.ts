@@ -4,8 +4,9 @@ import { mesosMetrics } from '../../../clients/mesos.js';
 import type { GateConditionCode } from '../../../engine/gate/conditions.js';
 import { compact } from '../../../model/compact.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import type { DcosCluster } from '../cluster-file.js';
+import { type DcosCluster, rolloutSchema } from '../cluster-file.js';
 import type { MasterConditionCode } from '../observe/services/conditions.js';
+import { agentEntryLibrary } from '../shell-libraries.js';
 import { hasAuthority } from '../tasks/certificates/identity.js';
 import { clusterVersion } from '../versions.js';
 import type { HandStep } from './hand-steps.js';
@@ -17,6 +18,8 @@ const gate = shellFile(new URL('./shell/hand-gate.sh', import.meta.url), [
   'REGISTRY',
   'RECOVERED',
 ]);
+const active = shellFile(new URL('./shell/hand-active.sh', import.meta.url), ['BUDGET']);
+const ports = shellFile(new URL('./shell/hand-ports.sh', import.meta.url));
 const actions = shellFile(new URL('./shell/hand-actions.sh', import.meta.url), ['MASTER_OPTIONS']);
 const tasks = shellFile(new URL('./shell/hand-tasks.sh', import.meta.url), ['NODE_CHECKS', 'AGENT_OPTIONS']);
 const certificates = shellFile(new URL('./shell/hand-certificates.sh', import.meta.url));
@@ -48,7 +51,7 @@ const functionOf: Readonly<Record<GateConditionCode | MasterConditionCode, strin
 
 /** The lines to paste for a checklist with these steps. */
 export function handFunctions(
-  site: Pick<DcosCluster, 'dcos'>,
+  site: Pick<DcosCluster, 'dcos' | 'agentsRollout'>,
   steps: readonly HandStep[],
 ): readonly string[] {
   const { skipsChecks, upgradeArgument, checkTool } = clusterVersion(site);
@@ -62,6 +65,9 @@ export function handFunctions(
       REGISTRY: mesosMetrics.registry,
       RECOVERED: mesosMetrics.recovered,
     }),
+    agentEntryLibrary,
+    active({ BUDGET: (site.agentsRollout ?? rolloutSchema.parse({})).failureBudget }),
+    ports({}),
     actions({ MASTER_OPTIONS: compact([skipsChecks && '--skip-checks', hasRole && 'master']).join(' ') }),
     tasks({
       NODE_CHECKS: [checkTool, checkTool === '3dt' ? '--diag' : 'check node-poststart'].join(' '),

@@ -6,7 +6,8 @@ import { at, invariant } from '../../../model/invariant.js';
 import type { Stage } from '../../../planner/plan.js';
 import type { ChecklistItem, HandCheck, Typed } from '../../contract/checklist.js';
 import { dcosTraits } from '../traits.js';
-import { type HandStep, type HostWord, isServing, stageHosts, withoutMesos } from './hand-steps.js';
+import { canBeActive } from './active-check.js';
+import { type HandStep, type HostWord, isServing, isVoting, stageHosts, withoutMesos } from './hand-steps.js';
 import { takesServerDown } from '../../../model/stage.js';
 
 /** A check by functions of the checklist. */
@@ -28,10 +29,12 @@ export function guardedLine(guard: 'on' | 'undo', id: string, on: Address, calls
   return { on, lines: [[`${guard} ${id} ${on}`, ...calls].join(' && ')], namesHost: true };
 }
 
+/** `noted`: the masters that can run `active_again`. A way back has none: it can be the cure for missing agents. */
 export function stepCommands(
   stage: Stage,
   step: HandStep,
   guard: 'on' | 'undo',
+  noted: readonly Address[],
 ): Pick<ChecklistItem, 'commands' | 'checks'> {
   const { id, kind, host, before, after, early, awaited, handOverQuorum } = step;
   const hosts = stageHosts(stage);
@@ -42,8 +45,11 @@ export function stepCommands(
   const witness = isBare
     ? (hosts.find((address, index) => address !== host && isRunning(at(after, index))) ?? host)
     : host;
+  const comparing = (preferred: Address, words: readonly HostWord[]): readonly Address[] =>
+    !canBeActive(stage, words) ? [] : noted.includes(preferred) ? [preferred] : noted.slice(0, 1);
   const calls = compact<readonly [Address, string]>([
     before.some((word) => word !== 'any') && [witness, gateCall(stage, step)],
+    ...(takesServerDown(kind) ? comparing(host, before) : []).map((on) => [on, 'active_again'] as const),
     handOverQuorum !== null && [host, `hand_over ${handOverQuorum}`],
     kind === 'install' && [host, ['may_install', ...before].join(' ')],
     awaited.length > 0 && [host, ['mesos_after', ...awaited].join(' ')],
@@ -59,10 +65,17 @@ export function stepCommands(
     if (last?.on === on) last.calls.push(call);
     else lines.push({ on, calls: [call] });
   }
+  const checked = early.at(-1) ?? host;
+  // A master without ZooKeeper has no step `stop`, so its `fence` ends its Mesos.
+  const canChangeLeader =
+    takesServerDown(kind) || !before.some(isVoting) || before[hosts.indexOf(host)] === 'off-zk';
   return {
     commands: lines.map((line) => guardedLine(guard, id, line.on, line.calls)),
-    // The function for `fence` checks its own result.
-    checks: kind === 'fence' ? [] : [okCheck(early.at(-1) ?? host, checkCall(after))],
+    checks: [
+      // The function for `fence` checks its own result.
+      ...(kind === 'fence' ? [] : [okCheck(checked, checkCall(after))]),
+      ...(canChangeLeader ? comparing(checked, after) : []).map((on) => okCheck(on, 'active_again')),
+    ],
   };
 }
 

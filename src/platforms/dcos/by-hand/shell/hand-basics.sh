@@ -1,6 +1,6 @@
 # The files of this folder are printed in a checklist, without comments, and a person pastes them into an
-# interactive bash. So they have no `exit`, no `set`, no tab, no here-document, and no `!` before a word. Round
-# brackets around a body keep its variables out of that shell. A function that the checklist names ends with OK
+# interactive bash. So they have no `exit` (but in awk), no `set`, no tab, no here-document, and no `!` before a word.
+# Round brackets around a body keep its variables out of that shell. A function that the checklist names ends with OK
 # and status 0, or with STOP and status 1.
 #
 # The operator sets URL, and under strict security TOKEN. WAIT is the seconds for which a check is repeated.
@@ -16,7 +16,7 @@ verdict() {
   echo OK
 }
 
-# retry COMMAND...: COMMAND prints why it fails.
+# retry COMMAND...: COMMAND prints why it fails. If it passes, only its lines "Not read:" are shown.
 retry() (
   deadline=$(($(date +%s) + ${WAIT:-300}))
   shown=
@@ -27,6 +27,7 @@ retry() (
     shown=$reason
     sleep 1
   done
+  echo "$reason" | grep '^Not read:'
   echo OK
 )
 
@@ -38,7 +39,7 @@ ask_zk() { echo "$2" | curl -s -m 3 --noproxy '*' "telnet://$1:2181"; }
 # Secrets reach curl on its standard input: other users could read an argument.
 ask_dcos() {
   echo "${TOKEN:+header = \"Authorization: token=$TOKEN\"}" | curl -fsS -m 20 --noproxy '*' -K - \
-    ${TOKEN:+--cacert /run/dcos/pki/CA/ca-bundle.crt} "http${TOKEN:+s}://$1"
+    --connect-timeout 5 ${TOKEN:+--cacert /run/dcos/pki/CA/ca-bundle.crt} "http${TOKEN:+s}://$1"
 }
 
 # ask_exhibitor HOST PATH [METHOD]: with the password and the certificate of this master, as in early-start.sh.
@@ -79,7 +80,8 @@ stage() {
   echo OK
 }
 
-stage_hosts() { echo "$OLD,$NEW" | tr , '\n' | awk -F: 'seen[$2]++ == 0 { print $2 }'; }
+hosts_of() { echo "$1" | tr , '\n' | awk -F: 'seen[$2]++ == 0 { print $2 }'; }
+stage_hosts() { hosts_of "$OLD,$NEW"; }
 
 # on STEP HOST: refuses a line that was pasted into the wrong shell. Prints nothing otherwise.
 on() {
