@@ -99,7 +99,7 @@ test('errors and redirections are not answers', async () => {
   expect(await queryMesosAgent('127.0.0.1', { ...options, port: gone })).toMatchObject({ kind: 'refused' });
 });
 
-test("reads a master's logs by the names of its version, and an agent's registration", async () => {
+test("reads a master's logs by the names of its version, and whether an agent knows the leader", async () => {
   const port = await standIn(
     answering({
       '/metrics/snapshot': {
@@ -125,7 +125,7 @@ test("reads a master's logs by the names of its version, and an agent's registra
   });
   expect(await ask('overlay/log/recovered')).toMatchObject({ value: { overlay: null } });
   expect(await queryMesosAgent('127.0.0.1', { ...options, port })).toMatchObject({
-    value: { registered: true },
+    value: { knowsLeader: true },
   });
 });
 

@@ -5,11 +5,11 @@ const agentPort = 5051;
 const agentMetricsSchema = z
   .object({ 'slave/registered': z.number(), 'slave/uptime_secs': z.number().optional() })
   .transform(({ 'slave/registered': registered, 'slave/uptime_secs': uptimeSeconds }) => ({
-    registered: registered === 1,
+    knowsLeader: registered === 1,
     uptimeMs: uptimeSeconds === undefined ? null : uptimeSeconds * 1000,
   }));
 
-/** Reads whether an agent is registered with a master, and since when it runs. */
+/** Reads since when an agent runs, and whether it knows who leads. In spite of its name, `slave/registered` says no more. */
 export function queryMesosAgent(
   address: string,
   options: ServiceOptions,
@@ -25,6 +25,17 @@ export interface EndingTask {
   readonly id: string;
 }
 
+/** Times are by the agent's clock, in seconds since 1970. */
+export interface AgentTask {
+  readonly id: string;
+  /** The same for all tasks of one app. */
+  readonly app: string;
+  readonly state: string;
+  /** The times of its first and its last status. */
+  readonly firstAt: number | null;
+  readonly lastAt: number | null;
+}
+
 /**
  * The state of an agent and its tasks. `forbidden`: the agent requires a token (strict security). `silent`: no
  * answer came, so the agent can be running.
@@ -35,18 +46,25 @@ export type AgentReading =
       /** The id at the master. An agent with a new id has lost its old tasks. */
       readonly id: string;
       /** Null: the metrics were not read. */
-      readonly registered: boolean | null;
+      readonly knowsLeader: boolean | null;
       readonly uptimeMs: number | null;
+      /** The start of its process by its own clock, in seconds since 1970. */
+      readonly startedAt: number | null;
       /** Ids of the running tasks of frameworks that checkpoint. */
       readonly tasks: readonly string[];
       /** The tasks of all other frameworks, also those that are about to start. */
       readonly ending: readonly EndingTask[];
-      /** Ids of tasks that finished, or that their framework killed, as far as the agent remembers. */
-      readonly ended: readonly string[];
+      /** All tasks, also those that have ended, as far as the agent remembers. */
+      readonly history: readonly AgentTask[];
     }
   | { readonly kind: 'forbidden' | 'silent' | 'unknown'; readonly reason: string };
 
-const taskSchema = z.object({ id: z.string(), state: z.string() });
+const taskSchema = z.object({
+  id: z.string(),
+  name: z.string().optional(),
+  state: z.string(),
+  statuses: z.array(z.object({ timestamp: z.number().optional() })).default([]),
+});
 /** Each executor has both lists, also a command executor (`src/slave/http.cpp`, Mesos 1.2 to 1.10). */
 const executorSchema = z.object({
   tasks: z.array(taskSchema),
@@ -63,6 +81,7 @@ const frameworkSchema = z.object({
 });
 const stateSchema = z.object({
   id: z.string().min(1),
+  start_time: z.number().optional(),
   frameworks: z.array(frameworkSchema),
   completed_frameworks: z.array(frameworkSchema).default([]),
 });
@@ -83,11 +102,17 @@ function endingOf({ id, name, executors }: z.infer<typeof frameworkSchema>): rea
     .map((task) => ({ framework: name || frameworkId, frameworkId, id: task.id }));
 }
 
-function endedOf(framework: z.infer<typeof frameworkSchema>): readonly string[] {
+/** Marathon names each task after its app. If a framework gives the id as the name, as in `web.17`, the app is `web`. */
+function historyOf(framework: z.infer<typeof frameworkSchema>): readonly AgentTask[] {
   return [...framework.executors, ...framework.completed_executors]
     .flatMap((executor) => [...executor.tasks, ...executor.completed_tasks])
-    .filter(({ state }) => state === 'TASK_FINISHED' || state === 'TASK_KILLED')
-    .map(({ id }) => id);
+    .map(({ id, name = id, state, statuses }) => ({
+      id,
+      app: `${framework.id ?? framework.name}/${name === id ? id.replace(/\.[^.]*$|[-_:]\d+$/, '') : name}`,
+      state,
+      firstAt: statuses.at(0)?.timestamp ?? null,
+      lastAt: statuses.at(-1)?.timestamp ?? null,
+    }));
 }
 
 /** Reads the state of an agent. `tasks` leaves its metrics out. Never rejects. */
@@ -102,13 +127,14 @@ export async function observeAgent(
   ]);
   if (state.kind !== 'answered') return failedReading(state);
   if (metrics !== null && metrics.kind !== 'answered') return failedReading(metrics);
-  const { id, frameworks, completed_frameworks: completed } = state.value;
+  const { id, frameworks, completed_frameworks: completed, start_time: startedAt = null } = state.value;
   const tasks = frameworks
     .filter(({ checkpoint }) => checkpoint !== false)
     .flatMap(({ executors }) => executors.flatMap(runningTasks));
   const ending = frameworks.filter(({ checkpoint }) => checkpoint === false).flatMap(endingOf);
-  const ended = [...frameworks, ...completed].flatMap(endedOf);
-  return { kind: 'known', id, registered: null, uptimeMs: null, ...metrics?.value, tasks, ending, ended };
+  const history = [...frameworks, ...completed].flatMap(historyOf);
+  const process = { knowsLeader: null, uptimeMs: null, ...metrics?.value, startedAt };
+  return { kind: 'known', id, ...process, tasks, ending, history };
 }
 
 function failedReading({ kind, reason }: Exclude<HttpAnswer<unknown>, { kind: 'answered' }>): AgentReading {

@@ -1,4 +1,4 @@
-// Reads what the leading Mesos master knows about its agents.
+// Reads what the leading Mesos master knows about its agents and frameworks.
 
 import { isIPv4 } from 'node:net';
 import * as z from 'zod';
@@ -11,11 +11,17 @@ const maxBytes = 256 * 1024 * 1024;
 
 /** An agent of `/slaves`. */
 export interface ListedAgent {
+  readonly id: string;
   /** Null: the master has only a name for it. */
   readonly address: string | null;
   readonly name: string;
-  /** False: disconnected, or not registered again since the election. */
-  readonly isActive: boolean;
+  /**
+   * `inactive`: disconnected. `awaited`: in the registry, but not registered again since the election. `deactivated`: drained
+   * by an operator (Mesos 1.9 and later).
+   */
+  readonly state: 'active' | 'inactive' | 'awaited' | 'deactivated';
+  /** Its last registration with this leader, by the leader's clock, in seconds since 1970. */
+  readonly registeredAt: number | null;
   /** With `zone` and `region` of its fault domain. A public agent of DC/OS has `public_ip:true`. */
   readonly attributes: Readonly<Record<string, string>>;
 }
@@ -28,34 +34,100 @@ const agentSchema = z
     pid: z.string().optional(),
     hostname: z.string().optional(),
     active: z.boolean().default(false),
+    deactivated: z.boolean().default(false),
+    registered_time: z.number().optional(),
+    reregistered_time: z.number().optional(),
     attributes: z.record(z.string(), z.coerce.string()).default({}),
     domain: z.object({ fault_domain: z.object({ region: named, zone: named }).optional() }).optional(),
   })
-  .transform(({ id, pid = '', hostname, active, attributes, domain }): ListedAgent => {
+  .transform(({ id, pid = '', hostname, active, deactivated, attributes, domain, ...times }): ListedAgent => {
     const place = domain?.fault_domain;
     return {
+      id,
       address: [/@(.*):\d+$/.exec(pid)?.[1], hostname].find((text) => isIPv4(text ?? '')) ?? null,
       name: hostname ?? id,
-      isActive: active,
+      state: active ? 'active' : deactivated ? 'deactivated' : 'inactive',
+      registeredAt: times.reregistered_time ?? times.registered_time ?? null,
       attributes: { ...(place && { region: place.region.name, zone: place.zone.name }), ...attributes },
     };
   });
 const agentsSchema = z
   .object({ slaves: z.array(agentSchema), recovered_slaves: z.array(agentSchema).default([]) })
-  .transform(({ slaves, recovered_slaves: recovered }) => [...recovered, ...slaves]);
+  .transform(({ slaves, recovered_slaves: recovered }) => [
+    ...recovered.map((agent): ListedAgent => ({ ...agent, state: 'awaited' })),
+    ...slaves,
+  ]);
 
-/** Reads the agents. Only the leader answers. It omits agents that it has marked as unreachable. */
+/**
+ * Reads the agents. Only the leader answers. It omits agents that it has marked as unreachable. With `id`, Mesos 1.4 and later
+ * also omit all others.
+ */
 export function queryAgentList(
   leader: string,
   options: ServiceOptions,
+  id?: string,
 ): Promise<HttpAnswer<readonly ListedAgent[]>> {
-  return requestService(leader, masterPort, 'slaves', agentsSchema, { ...options, maxBytes });
+  const path = id === undefined ? 'slaves' : `slaves?slave_id=${encodeURIComponent(id)}`;
+  return requestService(leader, masterPort, path, agentsSchema, { ...options, maxBytes });
 }
 
-/** The leader, and how many agents it has given up since its start: those removed, and those that wait for their removal. */
+/** A new leader lists a framework as not active once an agent has reported its tasks. It omits one that has finished. */
+export interface ListedFramework {
+  readonly id: string;
+  readonly name: string;
+  readonly isActive: boolean;
+}
+
+const frameworksSchema = z
+  .object({ frameworks: z.array(z.object({ id: z.string(), name: z.string(), active: z.boolean() })) })
+  .transform(({ frameworks }) => frameworks.map(({ id, name, active }) => ({ id, name, isActive: active })));
+
+/** `/frameworks` would also send all tasks. */
+export function queryFrameworks(
+  leader: string,
+  options: ServiceOptions,
+): Promise<HttpAnswer<readonly ListedFramework[]>> {
+  return requestService(leader, masterPort, 'state-summary', frameworksSchema, { ...options, maxBytes });
+}
+
+/** The leader, with its metrics. Null: it lacks that metric. */
 export interface ElectedMaster {
   readonly address: string;
+  /** How many agents it has given up since its start: those removed, and those that wait for their removal. */
   readonly removals: number;
+  /** The agents that any leader has given up, and that have not returned. The registry keeps them for two weeks. */
+  readonly unreachableAgents: number;
+  readonly activeAgents: number | null;
+  readonly activeFrameworks: number | null;
+  readonly runningTasks: number | null;
+  readonly uptimeMs: number | null;
+}
+
+const electionSchema = z.object({ start_time: z.number(), elected_time: z.number() });
+
+/** For how many ms it had led when its metrics were read, by its own clock. Before Mesos 1.5, only `/state` tells. Null: not read. */
+export async function queryElectionAge(
+  { address, uptimeMs }: ElectedMaster,
+  options: ServiceOptions,
+): Promise<number | null> {
+  const state = await requestService(address, masterPort, 'state', electionSchema, { ...options, maxBytes });
+  if (state.kind !== 'answered' || uptimeMs === null) return null;
+  return Math.max(0, uptimeMs - (state.value.elected_time - state.value.start_time) * 1000);
+}
+
+function electedMaster(address: string, metrics: Readonly<Record<string, number>>): ElectedMaster {
+  const metric = (name: string): number | null => metrics[`master/${name}`] ?? null;
+  const uptimeSeconds = metric('uptime_secs');
+  return {
+    address,
+    // A removal is scheduled after 20 missed pings, and canceled if the agent answers before the rate limit lets it pass.
+    removals: (metric('slave_unreachable_scheduled') ?? 0) - (metric('slave_unreachable_canceled') ?? 0),
+    unreachableAgents: metric('slaves_unreachable') ?? 0,
+    activeAgents: metric('slaves_active'),
+    activeFrameworks: metric('frameworks_active'),
+    runningTasks: metric('tasks_running'),
+    uptimeMs: uptimeSeconds === null ? null : uptimeSeconds * 1000,
+  };
 }
 
 /** Asks the masters in turn. Never rejects. */
@@ -72,11 +144,7 @@ export async function findMesosLeader(
       continue;
     }
     const role = mesosRole(leadershipIn(response.value));
-    if (role === 'leads') {
-      // A removal is scheduled after 20 missed pings, and canceled if the agent answers before the rate limit lets it pass.
-      const count = (name: string): number => response.value[`master/slave_unreachable_${name}`] ?? 0;
-      return { address, removals: count('scheduled') - count('canceled') };
-    }
+    if (role === 'leads') return electedMaster(address, response.value);
     reasons.push(`${address}: ${role === 'stuck' ? stuckWords : 'does not lead'}`);
   }
   return { reason: `no Mesos master leads (${reasons.join('; ')})` };

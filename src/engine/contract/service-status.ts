@@ -16,6 +16,10 @@ export const serviceStatusSchema = z.object({
         listed: count,
         registered: count,
         unregistered: z.array(address).readonly(),
+        /** How many the service has given up. It does not name them, so `listed` can count more than `unregistered` has. */
+        unreachable: count.optional(),
+        /** Set if no leader has listed them. None then counts as registered. */
+        unread: z.literal(true).optional(),
       }),
     )
     .readonly(),

@@ -77,6 +77,17 @@ export interface AgentRecords {
   readonly hasFailed?: boolean;
 }
 
+const activeSchema = z.object({
+  /** The address of each agent, or its name if Mesos has no address. */
+  agents: addresses,
+  frameworks: z.array(z.object({ id: z.string(), name: z.string() })).readonly(),
+});
+
+/** What is active at the leading Mesos master. `tasks`: how many run; null: not read. */
+const mesosActivitySchema = activeSchema.extend({ tasks: count.nullable() });
+
+export type MesosActivity = Readonly<z.infer<typeof mesosActivitySchema>>;
+
 /** The fields of `TaskOutputs` that only tasks of DC/OS write. */
 export const dcosOutputsSchema = z.object({
   /** The configuration that the last `configure` task generated. */
@@ -98,6 +109,10 @@ export const dcosOutputsSchema = z.object({
   knownAgents: addresses.optional(),
   /** The agents that the operator must finish later. The end of the run lists them. */
   agentsLeft: agentsLeftSchema.optional(),
+  /** Before the first change, without agents that were dead. Absent: no leader was read. */
+  mesosBefore: mesosActivitySchema.optional(),
+  /** At the end of the run. `missing` were active, and have neither returned nor left in order. */
+  mesosAfter: mesosActivitySchema.extend({ missing: activeSchema }).optional(),
   /** The digest of the public key of the operator's certificate authority, or null if DC/OS uses its own. */
   authorityKey: z.string().nullable().optional(),
 });

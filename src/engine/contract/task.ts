@@ -5,8 +5,9 @@
 
 import type { Ensemble } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
+import type { Condition } from './expectation.js';
 import type { Failure } from './failure.js';
-import type { Outcome } from './platform.js';
+import type { GateMoment, Outcome } from './platform.js';
 import type { TaskOutputs, TaskPart, TaskProgress } from './task-data.js';
 import type { AgentEvent, AgentRecords } from './task-data-dcos.js';
 import type { IgnoredName, TaskKind } from './task-kinds.js';
@@ -17,7 +18,7 @@ export type TaskReading =
   | { readonly kind: 'done'; readonly evidence: readonly string[]; readonly outputs?: TaskOutputs }
   | { readonly kind: 'to-do'; readonly evidence: readonly string[] }
   /** The run must stop, unless the kind of the task is `ignorable` and the operator gave `--ignore KIND`. */
-  | { readonly kind: 'refused'; readonly failure: Failure };
+  | { readonly kind: 'refused'; readonly failure: Failure; readonly outputs?: TaskOutputs };
 
 export type WatchEnd =
   | {
@@ -77,6 +78,8 @@ export interface TaskContext {
   readonly sleep: (ms: number, signal: AbortSignal) => Promise<void>;
   /** `--allow-task-loss`: Mesos tasks that end with the restart of their agent need no question. */
   readonly allowsTaskLoss: boolean;
+  /** The checks that the operator ignores with `--ignore`. */
+  readonly ignored?: readonly IgnoredName[] | undefined;
   /** `--clients-ready`: the clients know the new members, so the run need not wait for that. */
   readonly areClientsReady: boolean;
   /** Whether a person has confirmed the plan, and so expects a question that the run could do without. */
@@ -129,6 +132,18 @@ export function alsoWithoutRun(
   return { check, checkWithoutRun: check };
 }
 
+/** One sample of a gate, with what its run knows. */
+export interface RunGateMoment
+  extends GateMoment, Pick<TaskContext, 'outputs' | 'signal' | 'elapsedMs' | 'sleep'> {
+  readonly stage: Stage;
+  /** Whether the stage has ended, as in the soak. */
+  readonly isStageDone: boolean;
+  /** The same in all samples of one gate. */
+  readonly gate: symbol;
+  readonly platformConditions: readonly Condition[];
+  readonly ignored: readonly IgnoredName[];
+}
+
 /** The tasks of a run, and when they come. The functions must give the same tasks after a `resume`. */
 export interface RunTasks {
   /** Once, before the first change: read-only checks, audits and backups. */
@@ -142,6 +157,11 @@ export interface RunTasks {
   afterStage(stage: Stage, next: Ensemble | null): readonly Task[];
   /** After the last stage. `stages` are those that `afterStage` was called for: all but an undone one. */
   afterRun(stages: readonly Stage[]): readonly Task[];
+  /**
+   * Conditions that compare with what a task has found, such as the agents that were active. They count before a serving member
+   * stops, at the end of a stage and while the run only watches. They never delay a start or a rollback. Read-only.
+   */
+  readonly conditions?: (moment: RunGateMoment) => Promise<readonly Condition[]>;
   /** For how long the run watches the ensemble after `afterRun`, unless `--soak` says it (tasks/soak.ts). */
   readonly soakMs?: number;
   /** The last tasks of the run. They come also if it has no soak. */

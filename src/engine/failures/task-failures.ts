@@ -126,13 +126,15 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
   },
   agents: {
     meaning:
-      'More agents than the failure budget allows failed or did not answer, or Mesos has paused the round for too long.',
-    cause: 'The update failed on them, or their containers did not survive it.',
+      'More agents than the failure budget allows failed or did not answer, or Mesos has paused the round for too long. Or agents or frameworks that were active are not active at the Mesos leader, or the agents can’t reach a new master.',
+    cause:
+      'The update failed on them, their containers did not survive it, or a firewall is between them and a master.',
     responsible: 'cluster',
     evidence: 'Each agent with its state before and after.',
     remedy: [
+      'If agents are not active, act at once: Mesos gives them up ten minutes after its election. Open ports 2181 and 5050 of each master to the agents, and port 5051 of the agents to each master. A restart of `dcos-mesos-master` on the leader gives them ten minutes with another one.',
       'Repair the agents, or name them in `agents.except` of `cluster.yaml` in the folder of the run.',
-      'Resume. Agents that are done are not changed again.',
+      'Resume. Agents that are done are not changed again. `--ignore clients` goes on without the missing agents and frameworks.',
     ],
   },
   dns: {

@@ -27,15 +27,16 @@ function gateFailure(
 
 /** An alarm has lasted for `forMs`. */
 export function alarmed(
-  { seen, failureCode: code, about }: Condition,
+  { seen, failureCode: code, about, remedy }: Condition,
   forMs: number,
   services: Services,
 ): Failure {
+  // The alarm about agents begins only after a long wait, so its own age would mislead.
   return gateFailure(services, {
     code,
-    message: `${seen}${forMs > 0 ? ` (seen for ${(forMs / 1000).toFixed(1)} s)` : ''}`,
+    message: `${seen}${forMs > 0 && code !== 'agents' ? ` (seen for ${(forMs / 1000).toFixed(1)} s)` : ''}`,
     expected: expectedByCode[code ?? 'gate-limit'] ?? 'the condition holds',
-    next: remedyOfAlarm(code, about),
+    next: remedy === undefined ? remedyOfAlarm(code, about) : [remedy],
   });
 }
 
@@ -56,6 +57,7 @@ const expectedByCode: Partial<Record<FailureCode, string>> = {
   'unexpected-server': 'only members of this stage answer or follow',
   'member-down': 'every member runs and accepts connections, unless a step has stopped it',
   'wrong-member': 'every server runs with the id and the server list of this stage',
+  agents: 'the agents reach each master, and the agents and frameworks that were active are active again',
   diverged: 'no digest mismatches: a server that differs must start again from an empty disk',
   'seed-failed': 'the new member copies all data as an observer',
   'lost-writes': 'a read finds every write that was acknowledged before it',

@@ -13,9 +13,17 @@ import { observerChangeOf } from '../../planner/work/stage-work.js';
 import { isReconfigureState } from '../../proof/zookeeper/script.js';
 import { type Expectation, expectationOf } from '../contract/expectation.js';
 import { joinGraceMs } from '../contract/settings.js';
-import type { WatchEnd } from '../contract/task.js';
+import { outputsOf, type RunTasks, type WatchEnd } from '../contract/task.js';
+import type { IgnoredName } from '../contract/task-kinds.js';
 import type { StepAction } from '../journal/events.js';
-import { hasBegun, isRollback, observersBefore, type RunState, stepInFlight } from '../journal/run-state.js';
+import {
+  hasBegun,
+  hasStageEnded,
+  isRollback,
+  observersBefore,
+  type RunState,
+  stepInFlight,
+} from '../journal/run-state.js';
 import { conditionByPort, servingOf } from '../observe/cluster-snapshot.js';
 import { untouchedDown } from '../observe/idle-members.js';
 import { type ObservePorts, observeStage } from '../observe/observe-stage.js';
@@ -60,7 +68,15 @@ function couldElect(stageState: StageState): boolean {
   return running >= Math.min(quorumOf(from.length), quorumOf(to.length));
 }
 
+type StagePorts = GatePorts &
+  ObservePorts & {
+    readonly runTasks?: RunTasks;
+    readonly ignored?: readonly IgnoredName[];
+  };
+
 interface StageWait extends GateWait {
+  /** The step after this gate, if there is one. */
+  readonly next?: PlannedStep | undefined;
   readonly endsStage?: boolean;
   /** After so many ms without a leader, the gate no longer expects one. Default: it does until its limit. */
   readonly leaderlessMs?: number | undefined;
@@ -83,7 +99,7 @@ export function leaderlessBefore(
 
 /** Waits until the ensemble is as predicted for `stageState`. See {@link waitForGate} for the algorithm. */
 export function waitForStage(
-  ports: GatePorts & ObservePorts,
+  ports: StagePorts,
   stage: Stage,
   stageState: StageState,
   wait: StageWait,
@@ -129,7 +145,35 @@ export function waitForStage(
       unlistedObservers: [...unlistedObservers, ...followingSeeds(stageState), ...idle],
     };
   };
-  return waitForGate(ports, expectationAt, wait, ports.signal);
+  return waitForGate(withRunConditions(ports, stage, wait), expectationAt, wait, ports.signal);
+}
+
+/** See `RunTasks.conditions`. */
+function withRunConditions(ports: StagePorts, stage: Stage, { next }: StageWait): GatePorts {
+  const { platform, log, elapsedMs, sleep, ignored = [] } = ports;
+  const conditions = ports.runTasks?.conditions;
+  const state = log.state();
+  if (conditions === undefined || isRollback(state)) return ports;
+  const known = {
+    stage,
+    isStageDone: hasStageEnded(state, stage),
+    gate: Symbol('gate'),
+    outputs: outputsOf(state),
+    ignored,
+    elapsedMs,
+    sleep,
+  };
+  const furtherConditions: typeof platform.furtherConditions = async (moment, signal) => {
+    const platformConditions = await platform.furtherConditions(moment, signal);
+    const counts =
+      next === undefined || (takesServerDown(next.kind) && moment.expectation.serving.includes(next.host));
+    if (!counts) return platformConditions;
+    return [
+      ...platformConditions,
+      ...(await conditions({ ...moment, ...known, platformConditions, signal })),
+    ];
+  };
+  return { ...ports, platform: { ...platform, furtherConditions } };
 }
 
 /**
@@ -203,11 +247,7 @@ const WATCH_PIECE_MS = 60_000;
  * Waits until all conditions of the gate pass, and then watches the ensemble for `holdMs`. The watch fails if
  * a break lasts longer than `downMs`. That is the time for which a member may be down outside its own step.
  */
-export async function watchEnsemble(
-  ports: GatePorts & ObservePorts,
-  stage: Stage,
-  holdMs: number,
-): Promise<WatchEnd> {
+export async function watchEnsemble(ports: StagePorts, stage: Stage, holdMs: number): Promise<WatchEnd> {
   const { downMs } = ports.settings;
   let until: number | null = null;
   let firstEpoch: number | null = null;

@@ -159,6 +159,7 @@ function waitAtGate(
     owedEpoch: memory.owedEpoch,
     digests: memory.digests,
     elects: (next?.elections ?? 0) > 0,
+    next,
     endsStage: next === undefined,
     stuckMs: stuckLimitMs(run, stage, memory),
     leaderlessMs: leaderlessBefore(run, stageState, next),

@@ -71,6 +71,7 @@ export function contextOf(run: RunOfTasks, { id }: Task): TaskContext {
     elapsedMs,
     sleep,
     pauseRequested,
+    ignored: run.ignored,
     allowsTaskLoss: state.options?.allowTaskLoss === true,
     areClientsReady: state.options?.clientsReady === true,
     asksAboutClients: state.options?.askAboutClients === true,
@@ -105,7 +106,13 @@ async function doTask(run: RunOfTasks, place: TaskPlace, task: Task): Promise<Ta
     if (reading.kind === 'refused') {
       if (!isIgnored(run, task)) return { kind: 'failed', failure: reading.failure };
       const evidence = [reading.failure.message, ...seenLines(reading.failure)];
-      return recordDone(run, task, startedAt, { kind: 'done', evidence }, { agents, ignoredBy: run.by });
+      return recordDone(
+        run,
+        task,
+        startedAt,
+        { ...reading, kind: 'done', evidence },
+        { agents, ignoredBy: run.by },
+      );
     }
     if (tries >= MAX_TRIES) return { kind: 'failed', failure: notLasting(task, reading) };
     const attempt = await performUnderLock(run, task, context);

@@ -4,13 +4,18 @@ import { capital, countWords, formatList } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
 import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import type { Answer, Fact } from '../text/document.js';
+import { activityFacts } from './mesos-activity.js';
 import type { RunReport } from './report.js';
 import { isCutShort, serviceAnswer } from './service-answer.js';
 import { recoveryFacts } from '../recovery/recovery-report.js';
 import { toDoAnswer } from './to-do-answer.js';
 
-/** Four answers. One that needs attention has a tone. */
+/** Four answers, and on DC/OS one about Mesos before the last. One that needs attention has a tone. */
 export function reportFacts(report: RunReport): readonly Fact[] {
+  return factsOfZooKeeper(report).toSpliced(-1, 0, ...activityFacts(report));
+}
+
+function factsOfZooKeeper(report: RunReport): readonly Fact[] {
   if (report.recovery !== undefined) return recoveryFacts(report, report.recovery, toDoAnswer(report));
   const change = { label: 'Change', ...changeAnswer(report) };
   const service = { label: 'Service', ...serviceAnswer(report) };

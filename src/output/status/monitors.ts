@@ -38,8 +38,31 @@ export function prometheusText(status: ClusterStatus, nowMs: number): string {
       'The number of findings of the checks.',
       (checks?.findings ?? []).map(({ code, effect, host }) => [{ code, effect, host: host ?? '' }, 1]),
     ),
+    ...registrationFigures(status).map(({ hosts, figures }) =>
+      gauge(
+        `mesos_${hosts}`,
+        `The number of ${hosts} that are registered with the Mesos leader, and of the others.`,
+        figures.map(([state, count]) => [{ state }, count]),
+      ),
+    ),
     gauge('status_timestamp_seconds', 'When the ensemble was checked.', [[{}, Math.floor(nowMs / 1000)]]),
   ].join('');
+}
+
+/** Nothing for hosts that were not read. */
+function registrationFigures({ services }: ClusterStatus): readonly {
+  readonly hosts: string;
+  readonly figures: readonly (readonly [string, number])[];
+}[] {
+  return (services?.registrations ?? [])
+    .filter(({ unread }) => unread !== true)
+    .map(({ hosts, listed, registered }) => ({
+      hosts,
+      figures: [
+        ['registered', registered],
+        ['unregistered', listed - registered],
+      ],
+    }));
 }
 
 function labelText(labels: Labels): string {
@@ -68,7 +91,10 @@ export function nagiosResult(status: ClusterStatus): PluginResult {
     (one) => `${findingLabel(one).text} (${one.code}): ${one.host ?? cluster}: ${one.seen}`,
   );
   const lines = [`${cluster}: ${verdictLine(judged).text}`, ...conflicts.map(conflictWords), ...details];
-  return pluginResult(judged.verdict, lines, ` | failure_tolerance=${failureTolerance}`);
+  const counts = registrationFigures(status).flatMap(({ hosts, figures }) =>
+    figures.map(([state, count]) => ` ${hosts}_${state}=${count}`),
+  );
+  return pluginResult(judged.verdict, lines, ` | failure_tolerance=${failureTolerance}${counts.join('')}`);
 }
 
 /** Nagios takes all that follows a `|` for figures. */

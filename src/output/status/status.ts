@@ -16,6 +16,7 @@ import { type Document, list, section, type Span, span, table } from '../text/do
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { ChangeUnderWay } from './change-under-way.js';
 import { dependentNotes, dependentToleranceWords } from './dependent-wording.js';
+import { earlyEditNotes } from './early-edit.js';
 import { commandBlocks } from './failure-text.js';
 import { conflictWords, failureToleranceWords } from './health-wording.js';
 import { heldLists } from '../../engine/observe/server-lists.js';
@@ -241,7 +242,12 @@ export function statusDocument(status: ClusterStatus, details = false): Document
   return {
     title: statusTitle(status),
     blocks: [
-      list([...healthNotes(status), ...listLines(status.lists ?? []), ...changeNotes(status)]),
+      list([
+        ...healthNotes(status),
+        ...listLines(status.lists ?? []),
+        ...earlyEditNotes(status.platform ?? 'zookeeper', status.lists ?? []),
+        ...changeNotes(status),
+      ]),
       table(
         ['id', 'address', 'role', 'epoch', 'version', 'starts at boot', ...serviceNames(status.services)],
         statusRows(status),
@@ -383,10 +389,18 @@ function registrationLine({
   listed,
   registered,
   unregistered,
+  unreachable = 0,
+  unread,
 }: ServiceStatus['registrations'][number]): Span {
   const line = `Registered ${hosts}: ${registered} of ${listed}`;
-  if (unregistered.length === 0) return span('good', `${line}.`);
-  return span('warn', `${line}; not ${firstOf(unregistered, maxNamed)}.`);
+  if (unread === true)
+    return span('warn', `Registered ${hosts}: not known, because no leader has listed them.`);
+  if (registered === listed) return span('good', `${line}.`);
+  const names = unregistered.length === 0 ? '' : `; not ${firstOf(unregistered, maxNamed)}`;
+  return span(
+    'warn',
+    `${line}${names}${unreachable === 0 ? '' : `; ${unreachable} given up as unreachable`}.`,
+  );
 }
 
 /** The epoch comes from the last zxid. Until the first write after an election, only the leader has one of the new epoch. */

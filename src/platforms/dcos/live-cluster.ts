@@ -18,6 +18,7 @@ import { editDocument } from '../../cluster-file/cluster-document.js';
 import { serverPlace } from '../../cluster-file/cluster-identity.js';
 import type { ClusterServices, LiveCluster, ParseFile, SurveyRecovery } from '../contract/live-cluster.js';
 import { transportFor } from '../../servers/connections/transport-for.js';
+import { countingActivity } from './tasks/activity/activity-tasks.js';
 import { openAgents } from './tasks/agents/later-round.js';
 import { auditCluster } from './tasks/audit/audit-cluster.js';
 import { dcosChecklist } from './by-hand/checklist.js';
@@ -100,7 +101,11 @@ function liveDcos(cluster: DcosCluster, completeFile: string, transport: Transpo
       const recovery = recoveryOf(plan);
       if (recovery === null) return dcosTasks({ cluster, transport }, plan);
       const site = masterRecoverySite({ cluster, transport }, live.platformFor([]), recovery);
-      return recoveryTasks(site, plan, recovery, live.settingsFor(plan).gateLimitMs);
+      const tasks = recoveryTasks(site, plan, recovery, live.settingsFor(plan).gateLimitMs);
+      // Without a quorum, Mesos has no leader to ask.
+      if (recovery.leaders.length === 0) return tasks;
+      const access = mesosAccess({ cluster, transport });
+      return countingActivity(tasks, { cluster, transport, access, masters: recovery.survivors });
     },
     services: dcosServices({ cluster, transport }),
     agents: (earlier, signal) => openAgents({ cluster, transport, signal }, earlier),

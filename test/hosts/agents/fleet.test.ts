@@ -207,6 +207,25 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(await agents('--check')).toMatchObject({ status: 5, left: [agent] });
   });
 
+  test('an entry from before the restart satisfies neither the exported script nor `--check`', async () => {
+    fleet = await startFleet(1);
+    const [agent = ''] = fleet.agents;
+    fleet.put(agent, 'cut-off');
+    fleet.release();
+    fleet.clusterFile();
+    await agents('--export', 'agents');
+    const exported = readFileSync(join(fleet.folder, 'agents/update-agent.sh'), 'utf8');
+    const script = exported.replace(/^register_s=.*$/m, 'register_s=1');
+    const run = () => runOnFleet(fleet, ['ssh', '-F', fleet.sshConfig, agent, script]);
+    const refused = { status: 20, output: expect.stringContaining('failed=unregistered') as string };
+    expect([await run(), await run()]).toMatchObject([refused, refused]);
+    expect(await agents('--check')).toMatchObject({ status: 5, left: [agent] });
+    rmSync(fleet.pathOn(agent, 'cut-off'));
+    expect([(await run()).status, (await agents('--check')).status, fleet.upgrades(agent)]).toEqual([
+      0, 0, 1,
+    ]);
+  });
+
   test('`agents` changes nothing while the masters differ', async () => {
     fleet = await startFleet(1);
     fleet.release();

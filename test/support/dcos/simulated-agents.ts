@@ -6,9 +6,15 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type RequestJson, type HttpAnswer, parseBody } from '../../../src/clients/http.js';
 import type { TaskProgress } from '../../../src/engine/contract/task-data.js';
-import type { AgentEvent, AgentResult, AgentsLeft } from '../../../src/engine/contract/task-data-dcos.js';
+import type {
+  AgentEvent,
+  AgentResult,
+  AgentsLeft,
+  MesosActivity,
+} from '../../../src/engine/contract/task-data-dcos.js';
 import type { TaskContext } from '../../../src/engine/contract/task.js';
 import type { TaskAnswer, TaskQuestion } from '../../../src/engine/contract/task-question.js';
+import { compact } from '../../../src/model/compact.js';
 import { priorityQueue } from '../../../src/planner/search/priority-queue.js';
 import { agentsTask } from '../../../src/platforms/dcos/tasks/agents/agents.js';
 import { type DcosCluster, rolloutSchema } from '../../../src/platforms/dcos/cluster-file.js';
@@ -35,7 +41,15 @@ export interface SimulatedAgent {
   /** `refuses`: SSH only. `dead`: every port. `stuck`: its script prints nothing any more. `busy`: Mesos only. */
   trouble: 'docker' | 'upgrade' | 'refuses' | 'dead' | 'stuck' | 'busy' | null;
   /** How Mesos lists it. */
-  listed: 'active' | 'inactive' | 'history' | 'no' | 'no-address';
+  listed: 'active' | 'inactive' | 'awaited' | 'drained' | 'history' | 'no' | 'no-address';
+  /** It does not reach the leader, which keeps its entry as it is. */
+  isCutOff: boolean;
+  /** In seconds, by its own clock and by that of the leader. */
+  startedAt: number;
+  registeredAt: number;
+  /** Tasks that have failed, and how many seconds ago the tasks had their status. */
+  failed: readonly string[];
+  ages: Readonly<Record<string, number>>;
   /** Further effects of an update. */
   onUpdate?: (agent: SimulatedAgent) => void;
   shells: number;
@@ -51,6 +65,16 @@ export class SimulatedAgents {
   readonly atWork = new Set<SimulatedAgent>();
   nowMs = 0;
   hasLeader = true;
+  leader = masters[1];
+  electedAtMs = -3_600_000;
+  frameworks = [{ id: 'f-0', name: 'marathon', active: true }];
+  /** As Mesos 1.4 and later do. */
+  filtersAgents = true;
+  unreachable = 0;
+  /** How often the leader has sent all agents. */
+  wholeLists = 0;
+  /** The output `mesosBefore` of the preflight. */
+  before: MesosActivity | undefined;
   isPausing = false;
   /** Agents that Mesos has given up. */
   removals = 0;
@@ -91,6 +115,11 @@ export class SimulatedAgents {
       batchTasks: [],
       isStopped: false,
       listed: 'active',
+      isCutOff: false,
+      startedAt: 1000,
+      registeredAt: 1001,
+      failed: [],
+      ages: {},
       ...state,
     };
     this.all.push(agent);
@@ -105,23 +134,37 @@ export class SimulatedAgents {
     return Object.assign(agent, changes);
   }
 
+  /** Another master leads. The agents that are not cut off register with it at once. */
+  elect(): void {
+    this.leader = masters.find((master) => master !== this.leader);
+    this.electedAtMs = this.nowMs;
+    for (const agent of this.all) if (agent.isCutOff || agent.trouble === 'dead') agent.listed = 'awaited';
+  }
+
+  /** For code outside of a round. Its `sleep` moves the clock. */
+  sources(rollout: object = {}, agents: Partial<DcosCluster['agents']> = {}) {
+    const agentsRollout = rolloutSchema.parse(rollout);
+    return {
+      cluster: { ...testCluster, agents: { private: [], public: [], ...agents }, agentsRollout },
+      transport: { run: this.#run, close: () => Promise.resolve() },
+      access: { clientThrough: () => this.#ask, loginFailure: async () => null },
+      masters,
+      signal: new AbortController().signal,
+      elapsedMs: () => this.nowMs,
+      sleep: async (ms: number) => void (this.nowMs += ms),
+    };
+  }
+
   later(ms: number, work: () => void): void {
     this.#due.push({ at: this.nowMs + ms, order: (this.#order += 1), work });
   }
 
   /** One process of a run, with the results of earlier ones. Null: it was killed, because `diesWhen` held. */
   async round(rollout: object = {}, agents: Partial<DcosCluster['agents']> = {}, diesWhen = () => false) {
-    const agentsRollout = rolloutSchema.parse(rollout);
-    const cluster = { ...testCluster, agents: { private: [], public: [], ...agents }, agentsRollout };
-    const transport = { run: this.#run, close: () => Promise.resolve() };
-    const task = agentsTask(
-      { cluster, transport },
-      { clientThrough: () => this.#ask, loginFailure: async () => null },
-      1,
-      this.isInterim ? 'interim' : 'last',
-    );
+    const { cluster, transport, access } = this.sources(rollout, agents);
+    const task = agentsTask({ cluster, transport }, access, 1, { kind: this.isInterim ? 'interim' : 'last' });
     const context: TaskContext = {
-      ...testTask({ ...outputs, agentsLeft: this.left }).context,
+      ...testTask({ ...outputs, agentsLeft: this.left, mesosBefore: this.before }).context,
       elapsedMs: () => this.nowMs,
       sleep: this.#sleep,
       progress: (progress) => this.onProgress?.(progress),
@@ -222,7 +265,7 @@ export class SimulatedAgents {
   };
 
   readonly #ask: RequestJson = async (url, schema) => {
-    const { hostname, pathname } = new URL(url);
+    const { hostname, pathname, searchParams } = new URL(url);
     const answer = (value: object) => parseBody(JSON.stringify(value), schema);
     const agent = this.#byAddress.get(hostname);
     if (agent?.trouble === 'dead' || agent?.trouble === 'busy') return this.#sleep(10_000).then(() => silent);
@@ -231,16 +274,35 @@ export class SimulatedAgents {
       return answer(
         pathname === '/state' ? stateOf(agent) : { 'slave/registered': 1, 'slave/uptime_secs': 5 },
       );
-    const isLeader = this.hasLeader && hostname === masters[1];
-    if (pathname !== '/slaves')
+    const isLeader = this.hasLeader && hostname === this.leader;
+    if (pathname === '/metrics/snapshot')
       return answer({
         'master/elected': Number(isLeader),
         ...(isLeader && { 'registrar/registry_size_bytes': 1 }),
         'master/slave_unreachable_scheduled': this.removals,
+        'master/slaves_unreachable': this.unreachable,
+        'master/tasks_running': 7,
+        'master/uptime_secs': 7200 + this.nowMs / 1000,
       });
-    const listed = this.all.filter((one) => one.listed !== 'history' && one.listed !== 'no');
-    return isLeader ? answer({ slaves: listed.map(slaveOf) }) : silent;
+    return isLeader ? answer(this.#leaderDocument(pathname, searchParams.get('slave_id'))) : silent;
   };
+
+  #leaderDocument(path: string, id: string | null): object {
+    if (path === '/state') return { start_time: -7200, elected_time: this.electedAtMs / 1000 };
+    if (path === '/state-summary') return { frameworks: this.frameworks };
+    const isWhole = id === null || !this.filtersAgents;
+    this.wholeLists += Number(isWhole);
+    const asked = isWhole
+      ? this.all
+      : compact([
+          this.#byAddress.get(id.replace('id-', '')) ?? this.all.find((one) => one.id === id) ?? false,
+        ]);
+    const awaited = asked.filter(({ listed }) => listed === 'awaited');
+    return {
+      slaves: asked.filter(({ listed }) => !['history', 'no', 'awaited'].includes(listed)).map(slaveOf),
+      recovered_slaves: awaited.map((one) => ({ id: one.id, hostname: one.address })),
+    };
+  }
 }
 
 const silent: HttpAnswer<never> = { kind: 'silent', reason: 'no answer' };
@@ -252,6 +314,11 @@ function endOf(agent: SimulatedAgent, command: string, { onLine }: CommandOption
   if (agent.trouble === 'upgrade') return exited(20, ['failed=upgrade', 'detail=status 7']);
   agent.isUpdated = true;
   agent.batchTasks = [];
+  agent.startedAt += 100;
+  if (!agent.isCutOff) {
+    agent.registeredAt += 100;
+    if (agent.listed !== 'drained') agent.listed = 'active';
+  }
   agent.onUpdate?.(agent);
   // A copy: a slice would keep the whole script in memory.
   agent.kept = Buffer.from(`before=${/^before='(.*)'/.exec(command)?.[1]}`).toString();
@@ -274,7 +341,7 @@ function exited(status: number, lines: readonly string[]): CommandResult {
   return { kind: 'exited', status, stdout: lines.join('\n'), stderr: '' };
 }
 
-function slaveOf({ id, address, listed, rack }: SimulatedAgent): object {
+function slaveOf({ id, address, listed, rack, registeredAt }: SimulatedAgent): object {
   if (listed === 'no-address')
     return {
       id,
@@ -283,13 +350,26 @@ function slaveOf({ id, address, listed, rack }: SimulatedAgent): object {
       active: true,
       attributes: { rack },
     };
-  return { id, pid: `slave(1)@${address}:5051`, active: listed === 'active', attributes: { rack } };
+  return {
+    id,
+    pid: `slave(1)@${address}:5051`,
+    active: listed === 'active',
+    deactivated: listed === 'drained',
+    registered_time: 1,
+    reregistered_time: registeredAt,
+    attributes: { rack },
+  };
 }
 
-function stateOf({ id, tasks, finished, batchTasks }: SimulatedAgent): object {
+function stateOf({ id, tasks, finished, failed, ages, batchTasks, startedAt }: SimulatedAgent): object {
+  const inState = (state: string) => (one: string) => ({
+    id: one,
+    state,
+    statuses: [{ timestamp: Date.now() / 1000 - (ages[one] ?? 5) }],
+  });
   const executor = {
-    tasks: tasks.map((one) => ({ id: one, state: 'TASK_RUNNING' })),
-    completed_tasks: finished.map((one) => ({ id: one, state: 'TASK_FINISHED' })),
+    tasks: tasks.map(inState('TASK_RUNNING')),
+    completed_tasks: [...finished.map(inState('TASK_FINISHED')), ...failed.map(inState('TASK_FAILED'))],
   };
   const batch = batchTasks.map((one) => ({
     tasks: [{ id: one, state: 'TASK_RUNNING' }],
@@ -297,6 +377,7 @@ function stateOf({ id, tasks, finished, batchTasks }: SimulatedAgent): object {
   }));
   return {
     id,
+    start_time: startedAt,
     frameworks: [
       { id: 'f-0', name: 'marathon', checkpoint: true, executors: [executor] },
       ...(batch.length === 0 ? [] : [{ id: 'f-1', name: 'batch', checkpoint: false, executors: batch }]),

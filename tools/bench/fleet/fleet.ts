@@ -50,7 +50,12 @@ export async function startFleet(count: number) {
   }
   put(bootstrap, 'genconf/config.yaml', `bootstrap_url: http://${bootstrap}\n`);
   const register = (listed: readonly string[]): void =>
-    write(join(folder, 'slaves.json'), JSON.stringify({ slaves: listed.map(slaveOf) }));
+    write(
+      join(folder, 'slaves.json'),
+      JSON.stringify({
+        slaves: agents.map((agent, index) => ({ ...slaveOf(agent, index), active: listed.includes(agent) })),
+      }),
+    );
   register(agents);
 
   // With setpriv the namespaces end when this process is killed.
@@ -154,7 +159,6 @@ function slaveOf(address: string, index: number): object {
     id: `agent-${address}`,
     pid: `slave(1)@${address}:5051`,
     hostname: address,
-    active: true,
     attributes: { rack: `r${Math.floor(index / 40)}` },
     ...Object.fromEntries(kinds.map((kind) => [kind, resources])),
   };

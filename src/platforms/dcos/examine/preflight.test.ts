@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { SimulatedAgents } from '../../../../test/support/dcos/simulated-agents.js';
 import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
 import { sortedEnsemble } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
-import { mesosAccess } from '../observe/services/mesos-access.js';
 import { preflightTask } from './preflight.js';
 
 test('one refusal has the faults of all checks, each with its host and the reason of SSH', async () => {
@@ -16,7 +16,9 @@ test('one refusal has the faults of all checks, each with its host and the reaso
   const ensemble = sortedEnsemble(['10.0.0.1', '10.0.0.2', '10.0.0.4']);
   const plan = { from, down: [], stages: [{ number: 1, from, ensemble, fresh: ['10.0.0.4'] }] };
 
-  const result = await preflightTask(hosts, mesosAccess(hosts), plan).check(testTask().context);
+  const result = await preflightTask(hosts, new SimulatedAgents(0).sources().access, plan).check(
+    testTask().context,
+  );
 
   const seen = result.kind === 'refused' ? result.failure.seen : [];
   for (const fault of [

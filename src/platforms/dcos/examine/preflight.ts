@@ -1,6 +1,8 @@
 import { alsoWithoutRun, type Task } from '../../../engine/contract/task.js';
 import { type Check, runChecks } from '../../../engine/contract/host-check.js';
 import { notReady, readinessOf } from '../../../engine/contract/host-problem.js';
+import { checkAgentPaths } from '../tasks/activity/agent-paths.js';
+import { checkActivity } from '../tasks/activity/expected-activity.js';
 import type { ListedPlan } from '../tasks/agents/agent-rounds.js';
 import { checkEndingTasks } from '../tasks/agents/check-ending-tasks.js';
 import { checkBootstrapAuthority } from '../tasks/certificates/bootstrap-authority.js';
@@ -17,9 +19,12 @@ import { checkUsedHosts } from './used-hosts.js';
 import { type PlannedRestarts, type Preflight, preflightOf } from './check-subject.js';
 
 const checks: readonly Check<Preflight>[] = [
-  // First: the log shows the first notes, and these name the tasks that would end and the agents that are down.
+  // First: the log shows the first notes, and these name the tasks that would end, what was not tried, and the
+  // agents that are down.
   checkEndingTasks,
+  checkAgentPaths,
   checkHosts,
+  checkActivity,
   checkUsedHosts,
   checkOperatorFiles,
   checkEnsemble,

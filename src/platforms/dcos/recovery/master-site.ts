@@ -19,7 +19,10 @@ import { stopMaster } from '../actions/stop.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readBootstrap } from '../examine/read-hosts.js';
 import { checksTask } from '../observe/services/checks.js';
+import { mesosAccess } from '../observe/services/mesos-access.js';
 import { masterLibrary, stopLibrary } from '../shell-libraries.js';
+import { awaitingActivity } from '../tasks/activity/activity-tasks.js';
+import { ActivityWatch } from '../tasks/activity/activity-watch.js';
 import { copyOperatorFiles } from '../tasks/operator-files/copy-files.js';
 import { modelMasters } from './check-masters.js';
 import { masterServers } from './master-servers.js';
@@ -79,7 +82,13 @@ export function masterRecoverySite(
           ),
       ),
     start: (work) => onEachHost(work.targets, (address) => startRecovered(dcos, work, address)),
-    lastChecks: () => [checksTask(dcos, { id: 'end.checks', masters: cluster.masters, waits: true })],
+    lastChecks: () => [
+      awaitingActivity(
+        checksTask(dcos, { id: 'end.checks', masters: cluster.masters, waits: true }),
+        { ...dcos, access: mesosAccess(dcos), masters: cluster.masters },
+        new ActivityWatch('recovery'),
+      ),
+    ],
     // A machine that got DC/OS and no data stays held.
     release: unmarkDisks,
     // No master is given up: a new machine takes its address.

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { SimulatedAgents } from '../../../../test/support/dcos/simulated-agents.js';
 import { testCluster, testTask } from '../../../../test/support/dcos/task-context.js';
 import { type Ensemble, sortedEnsemble } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
@@ -292,6 +293,7 @@ describe('the databases and checks', () => {
         down,
         stages: [first, second, third],
       },
+      new SimulatedAgents(0).sources().access,
     );
     await around5
       .afterSoak?.([undoes])

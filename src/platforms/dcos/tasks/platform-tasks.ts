@@ -2,7 +2,11 @@ import { type Address, addressesIn, type Ensemble, idOf } from '../../../model/e
 import type { NewConfiguration, Plan, Stage } from '../../../planner/plan.js';
 import { isPlainRestart, newConfigurationOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
 import type { Task, RunTasks } from '../../../engine/contract/task.js';
+import { awaitingActivity } from './activity/activity-tasks.js';
+import { ActivityWatch } from './activity/activity-watch.js';
+import { agentConditions } from './activity/agent-conditions.js';
 import {
+  agentsListDuring,
   blockedBy,
   downAfter,
   type ListedPlan,
@@ -42,9 +46,10 @@ const defaultSoakMs = 3_600_000;
 export function dcosTasks(
   hosts: DcosHosts,
   plan: Pick<Plan, 'from' | 'down' | 'halfDone' | 'stages'>,
+  access: MesosAccess = mesosAccess(hosts),
 ): RunTasks {
   const { cluster } = hosts;
-  const access = mesosAccess(hosts);
+  const watch = new ActivityWatch('change');
   const last = plan.stages.at(-1)?.ensemble ?? plan.from;
   const blockers = blockedBy(cluster, plan.down);
   const running = runningMasters(plan);
@@ -68,6 +73,7 @@ export function dcosTasks(
   return {
     settleMs: cluster.settleMs,
     soakMs: cluster.soakMs ?? defaultSoakMs,
+    conditions: agentConditions(hosts, access, plan, watch),
     beforeRun: () =>
       compact([
         preflightTask(hosts, access, plan, { newConfiguration: change, restartedFirst }),
@@ -83,25 +89,39 @@ export function dcosTasks(
         ? tasksBeforeRestarts(hosts, access, stage, changeIn(stage))
         : [
             ...handoverTasks(addresses, stage, clients),
-            configureTask(hosts, stage),
+            configureTask(hosts, stage, last),
             ...downloadTasks(hosts, plan, stage),
             ...authorityTasks(hosts, stage),
             ...exhibitorTlsTasks(hosts, stage),
           ],
     afterStage: (stage, next) => {
-      const after = tasksAfter(hosts, access, plan, stage, next);
+      const knowMaster = agentsListDuring(plan, stage).some((one) => idOf(stage.ensemble, one) !== undefined);
+      const after = compact([
+        ...tasksAfter(hosts, plan, stage),
+        hasAgents(cluster) &&
+          needsAgentRound(plan, stage, next) &&
+          agentsTask(hosts, access, stage.number, {
+            kind: next === null ? 'last' : 'interim',
+            watch: knowMaster ? watch : null,
+          }),
+      ]);
       // If a rollback has no master to restore, no agent was changed either.
       if (changeIn(stage) === null || rollingWorkOf(stage)?.servers.length === 0 || !hasAgents(cluster))
         return after;
-      const what = `the ${newConfigurationOf(stage) === null ? 'former' : 'new'} configuration`;
-      return [...after, agentsTask(hosts, access, stage.number, 'last', what)];
+      // The new configuration can be what keeps the agents away, so its rollback does not wait for them.
+      const order =
+        newConfigurationOf(stage) === null
+          ? { what: 'the former configuration', watch: null }
+          : { what: 'the new configuration', watch };
+      return [...after, agentsTask(hosts, access, stage.number, order)];
     },
     afterRun: (finished) => (isRestart ? [] : finalAddressTasks(addresses, finished, addressing)),
     afterSoak: (finished) => {
       const masters = addressesIn(reachedBy(finished)).filter(
         (address) => !plan.down.includes(address) || finished.some(({ fresh }) => fresh.includes(address)),
       );
-      return [checksTask(hosts, { id: 'end.checks', masters, waits: true })];
+      const checks = checksTask(hosts, { id: 'end.checks', masters, waits: true });
+      return [awaitingActivity(checks, { ...hosts, access, masters }, watch)];
     },
   };
 }
@@ -152,13 +172,7 @@ function exhibitorTlsTasks(hosts: DcosHosts, { number, from, fresh }: ListedStag
   return [exhibitorTlsTask(hosts, number, { newMembers: fresh, masters })];
 }
 
-function tasksAfter(
-  hosts: DcosHosts,
-  access: MesosAccess,
-  plan: ListedPlan,
-  stage: ListedStage,
-  next: Ensemble | null,
-): readonly Task[] {
+function tasksAfter(hosts: DcosHosts, plan: ListedPlan, stage: ListedStage): readonly Task[] {
   const { cluster } = hosts;
   const { number, from, ensemble, fresh } = stage;
   const masters = addressesIn(ensemble);
@@ -207,8 +221,5 @@ function tasksAfter(
   return compact([
     ...(isBlocked ? [] : services),
     temporary.length > 0 && mayHaveAuthority(cluster) && removeAuthorityTask(hosts, number, temporary),
-    hasAgents(cluster) &&
-      needsAgentRound(plan, stage, next) &&
-      agentsTask(hosts, access, number, next === null ? 'last' : 'interim'),
   ]);
 }

@@ -63,7 +63,7 @@ export function masterListIn(text: string): readonly Address[] {
 export const clockErrorMs = 3_000;
 
 /**
- * What an agent lacks of its new configuration and its health. An agent without faults is done. `laterMs` is
+ * What an agent lacks of its new configuration and its health. It must also be registered. `laterMs` is
  * the time from the report of the `host` to the reading of `mesos`.
  */
 export function agentFaults(
@@ -85,8 +85,8 @@ export function agentFaults(
     const activeMs = host.activeSeconds * 1000 + laterMs;
     if (host.package === configuration.package && (mesos.uptimeMs ?? 0) > activeMs + clockErrorMs)
       faults.push('its Mesos agent has not restarted since the update');
-    else if (mesos.registered === false)
-      faults.push('it is not registered with a master (slave/registered is 0)');
+    else if (mesos.knowsLeader === false)
+      faults.push('it has found no leading master in ZooKeeper (slave/registered is 0)');
   }
   return faults;
 }

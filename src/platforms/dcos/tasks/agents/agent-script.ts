@@ -5,9 +5,10 @@ import { stateRoot } from '../../../../remote/detached-scripts.js';
 import { shellFile, type ShellPart, shellScript } from '../../../../remote/shell-file.js';
 import { outputLibrary } from '../../../../servers/host/shell-report.js';
 import type { DcosCluster } from '../../cluster-file.js';
-import { dockerLibrary, nodeChecksLibrary } from '../../shell-libraries.js';
+import { agentEntryLibrary, dockerLibrary, nodeChecksLibrary } from '../../shell-libraries.js';
 import { clusterVersion } from '../../versions.js';
 import { type AgentTarget, clockErrorMs } from './agent-host.js';
+import { registerMs } from './registration.js';
 
 const inspectAgentFile = shellFile(new URL('./shell/inspect-agent.sh', import.meta.url), [
   'wanted_package',
@@ -31,7 +32,9 @@ const updateAgentFile = shellFile(new URL('./shell/update-agent.sh', import.meta
   'unit_script',
   'download_status',
   'settle_s',
+  'asks_leader',
 ]);
+const awaitLeaderFile = shellFile(new URL('./shell/await-leader.sh', import.meta.url), ['register_s']);
 
 /** The time limit of `dcos_node_upgrade.sh`, which downloads packages. */
 const upgradeSeconds = 1200;
@@ -58,17 +61,26 @@ export function agentInspectionScript(cluster: DcosCluster, target: AgentTarget)
 
 /**
  * Updates an agent, and waits until it is healthy. It does not use `runDetached`, which would need one login
- * for each part of this work, and polls.
+ * for each part of this work, and polls. `judge`: who asks the Mesos leader whether the agent is registered.
+ * Under strict security, the script has no token for that.
  */
-export function agentScript(cluster: DcosCluster, target: AgentTarget): string {
+export function agentScript(
+  cluster: DcosCluster,
+  target: AgentTarget,
+  judge: 'round' | 'script' = 'round',
+): string {
+  const asksLeader = judge === 'script' && cluster.dcos.security !== 'strict';
   return shellScript(
     inspectionLibrary(cluster, target),
+    agentEntryLibrary,
+    awaitLeaderFile({ register_s: registerMs / 1000 }),
     updateAgentFile({
       state_root: stateRoot,
       unit,
       unit_script: upgradeUnitScript(cluster, target),
       download_status: downloadStatus,
       settle_s: settleMs / 1000,
+      asks_leader: asksLeader,
     }),
   );
 }

@@ -11,12 +11,13 @@ import { endingTaskWords } from './ending-tasks.js';
 /**
  * The Mesos id and the Mesos tasks of an agent before its update. `by` names the round and the try that read
  * them. `id` is null if the agent did not answer. `ending`: the tasks whose end the operator has allowed.
- * They are not in `tasks`, and never count as lost.
+ * `failing`: those of apps that were failing already. Neither are in `tasks`, and they never count as lost.
  */
 export const beforeSchema = z.object({
   by: z.string(),
   id: z.string().nullable(),
   tasks: z.array(z.string()).readonly(),
+  failing: z.array(z.string()).readonly().default([]),
   ending: z
     .array(z.object({ framework: z.string(), frameworkId: z.string(), id: z.string() }))
     .readonly()
@@ -43,7 +44,8 @@ export function judgeTasks(
   mesos: AgentReading,
   losses: Losses,
 ): AgentResult {
-  const lost = lostTasks(before, mesos);
+  const lost = lostTasks(before.tasks, mesos);
+  const failedAgain = lostTasks(before.failing, mesos);
   const total = mesos.kind === 'known' ? before.tasks.length : 0;
   const counts = { agent: host.address, isReached: true, tasks: total, lostTasks: lost.length };
   const failed = (seen: string): AgentResult => ({ ...counts, result: 'failed', seen, remedy });
@@ -54,6 +56,7 @@ export function judgeTasks(
   const seen = compact([
     seenId !== null && `it has the new id ${seenId}, before ${before.id}`,
     lost.length > 0 && `it lost ${lost.length} of ${total} tasks: ${firstOf(lost)}`,
+    failedAgain.length > 0 && `not counted, because their apps were failing before: ${firstOf(failedAgain)}`,
     ended.length > 0 && `${countWords(ended.length, 'task')} ended, as allowed: ${endingTaskWords(ended)}`,
   ]).join('; ');
   if (seenId !== null) return failed(seen);
@@ -65,7 +68,7 @@ export function judgeTasks(
 
 /** Whether the agent has its old id and all of its tasks. */
 export function isWhole(before: AgentBefore, host: AgentHost, mesos: AgentReading): boolean {
-  return otherId(before, host, mesos) === null && lostTasks(before, mesos).length === 0;
+  return otherId(before, host, mesos) === null && lostTasks(before.tasks, mesos).length === 0;
 }
 
 /** The agent's id, if it is another one than before; else null. */
@@ -74,10 +77,15 @@ function otherId(before: AgentBefore, host: AgentHost, mesos: AgentReading): str
   return before.id === null || id === '' || id === before.id ? null : id;
 }
 
-/** Without tasks that finished or that their framework killed. */
-function lostTasks(before: AgentBefore, mesos: AgentReading): readonly string[] {
+/** Each with its end, as in `web.1 (TASK_FAILED)`. Without tasks that finished or that their framework killed. */
+function lostTasks(tasks: readonly string[], mesos: AgentReading): readonly string[] {
   if (mesos.kind !== 'known') return [];
-  return before.tasks.filter((task) => !mesos.tasks.includes(task) && !mesos.ended.includes(task));
+  return tasks.flatMap((task) => {
+    const states = mesos.history.filter(({ id }) => id === task).map(({ state }) => state);
+    const isKept =
+      mesos.tasks.includes(task) || states.includes('TASK_FINISHED') || states.includes('TASK_KILLED');
+    return isKept ? [] : [`${task} (${states.at(-1) ?? 'vanished'})`];
+  });
 }
 
 function endedByRestart({ ending }: AgentBefore, mesos: AgentReading): AgentBefore['ending'] {

@@ -258,10 +258,11 @@ describe('tasks of an agent', () => {
     fleet.set(1, { onUpdate: (agent) => void (agent.tasks = []) });
     fleet.set(2, loses(8));
     expect((await fleet.round({ canary: 0 }))?.outcome.kind).toBe('failed');
-    expect(fleet.results.map(({ seen }) => seen).slice(1)).toEqual([
+    const byAgent = fleet.results.toSorted((a, b) => a.agent.localeCompare(b.agent));
+    expect(byAgent.map(({ seen }) => seen).slice(0, -1)).toEqual([
       expect.stringMatching('other.*id-10.1.0.1'),
-      expect.stringMatching('2 of 2 .*web, db'),
-      expect.stringMatching('2 of 10 .*task-8, task-9'),
+      expect.stringMatching(/2 of 2 .*web \(vanished\), db \(vanished\)/),
+      expect.stringMatching(/2 of 10 .*task-8 \(vanished\), task-9/),
     ]);
   });
 
@@ -270,7 +271,7 @@ describe('tasks of an agent', () => {
     fleet.set(0, loses(9));
     fleet.set(1, { onUpdate: (agent) => void Object.assign(agent, { finished: agent.tasks, tasks: [] }) });
     fleet.set(2, { tasks: [], onUpdate: (agent) => void (agent.tasks = ['new']) });
-    const evidence = ['3 of 3 agents done', '10.1.0.1: it lost 1 of 10 tasks: task-9'];
+    const evidence = ['3 of 3 agents done', '10.1.0.1: it lost 1 of 10 tasks: task-9 (vanished)'];
     expect((await fleet.round())?.outcome).toEqual({ kind: 'done', evidence });
   });
 
@@ -279,7 +280,7 @@ describe('tasks of an agent', () => {
     for (const agent of fleet.all) Object.assign(agent, loses(0), { tasks: ['only'] });
     await fleet.round({ concurrency: 1 }, {}, () => fleet.results.length === 1);
     expect((await fleet.round({ concurrency: 1 }))?.outcome.kind).toBe('failed');
-    expect(fleet.results.at(-1)?.seen).toMatch(/1 of 1 .*only; .*2 of 2/);
+    expect(fleet.results.at(-1)?.seen).toMatch(/1 of 1 .*only \(vanished\); .*2 of 2/);
   });
 
   test('a loss that a crash kept out of the journal is found again', async () => {

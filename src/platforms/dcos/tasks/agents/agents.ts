@@ -5,19 +5,26 @@ import { invariant } from '../../../../model/invariant.js';
 import type { RoundEnd } from '../../../contract/cluster-agents.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import type { MesosAccess } from '../../observe/services/mesos-access.js';
+import { ActivityWatch } from '../activity/activity-watch.js';
+import { goOnAnyway } from '../activity/activity-wording.js';
 import { agentLogOfTask } from './agent-log.js';
-import { type RoundPlace, runRound } from './round.js';
+import { leaderEntries } from './leader-entries.js';
+import { type JudgeActivity, type RoundPlace, runRound } from './round.js';
 
-/**
- * Gives every agent the newest configuration. `stage`: number of the stage before. `what`: names the change
- * for people.
- */
+interface RoundOrder {
+  readonly kind?: RoundPlace['kind'];
+  /** Names the change for people. */
+  readonly what?: string;
+  /** That of the run. Null: the agents can return only with their update, so the round does not wait for them. */
+  readonly watch?: ActivityWatch | null;
+}
+
+/** Gives every agent the newest configuration. `stage`: number of the stage before. */
 export function agentsTask(
   hosts: DcosHosts,
   access: MesosAccess,
   stage: number,
-  kind: RoundPlace['kind'] = 'last',
-  what = 'the new list of masters',
+  { kind = 'last', what = 'the new list of masters', watch = new ActivityWatch('change') }: RoundOrder = {},
 ): Task {
   let last: RoundEnd | null = null;
   const id = `${stage}.agents`;
@@ -38,7 +45,14 @@ export function agentsTask(
       const left = context.outputs.agentsLeft?.map(({ agent }) => agent) ?? [];
       const sources = { ...hosts, signal: context.signal, access, masters: target.masters, left };
       const agentLog = agentLogOfTask(id, context.journal, context.pauseRequested);
-      const round = { ...sources, target, context: { ...context, agentLog } };
+      const { elapsedMs, outputs, ignored = [] } = context;
+      const judgeActivity: JudgeActivity = async (isExcused) => {
+        if (watch === null || ignored.includes('clients')) return null;
+        const verdict = await watch.judge({ ...sources, elapsedMs }, outputs.mesosBefore, { isExcused });
+        return 'remedy' in verdict ? { ...verdict, remedy: `${verdict.remedy}. ${goOnAnyway}` } : verdict;
+      };
+      const entryOf = leaderEntries(sources, elapsedMs);
+      const round = { ...sources, target, entryOf, judgeActivity, context: { ...context, agentLog } };
       last = await runRound(round, agentLog.known(), kind === 'last' ? { kind } : { kind, run: context.run });
       return last.outcome;
     },

@@ -7,6 +7,7 @@ import type { Preflight } from '../../examine/check-subject.js';
 import { needsAgentRound } from './agent-rounds.js';
 import { endingNote, findEndingTasks } from './ending-tasks.js';
 import { agentsOfLeader, hasAgents, select } from './inventory.js';
+import { isRegistered } from './registration.js';
 import { rolloutOf } from './roll-out.js';
 
 /** Finds no fault: the round asks, because other tasks can run by then. */
@@ -21,9 +22,9 @@ export async function checkEndingTasks(preflight: Preflight): Promise<CheckResul
   const listed = await agentsOfLeader(preflight);
   // `checkHosts` reports that Mesos has no list.
   if (typeof listed === 'string') return checked();
-  const active = listed.flatMap(({ address, isActive, attributes }) =>
-    address !== null && isActive ? [{ address, attributes }] : [],
-  );
+  const active = listed
+    .filter((entry) => isRegistered(entry))
+    .flatMap(({ address, attributes }) => (address === null ? [] : [{ address, attributes }]));
   const agents = new Set(select(active, cluster).map(({ address }) => address));
   const { found, unread } = await findEndingTasks(preflight, [...agents]);
   const consent = rolloutOf(cluster).external

@@ -3,7 +3,7 @@
 // An agent writes the tasks of a framework to its disk only if that framework has set `checkpoint`. After a
 // restart it can't recover the other tasks, and their executors end. Marathon sets it; Mesos' default is false.
 
-import { type EndingTask, observeAgent } from '../../../../clients/mesos-agent.js';
+import { type AgentReading, type EndingTask, observeAgent } from '../../../../clients/mesos-agent.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { countWords, firstOf } from '../../../../model/wording.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
@@ -18,11 +18,13 @@ const maxRequests = 64;
 export async function findEndingTasks(
   { access, masters, signal }: Pick<AgentSources, 'access' | 'masters' | 'signal'>,
   agents: readonly Address[],
+  onReading?: (reading: AgentReading) => void,
 ): Promise<{ readonly found: readonly EndingOnAgent[]; readonly unread: number }> {
   const options = { timeoutMs: 10_000, signal, ask: access.clientThrough(masters) };
   let unread = 0;
   const read = async (agent: Address): Promise<readonly EndingOnAgent[]> => {
     const reading = signal.aborted ? null : await observeAgent(agent, options, 'tasks');
+    if (reading !== null) onReading?.(reading);
     if (reading?.kind === 'known')
       return reading.ending.length === 0 ? [] : [{ agent, tasks: reading.ending }];
     unread += 1;

@@ -10,6 +10,7 @@ import { compact } from '../../../../model/compact.js';
 import { runHostScript, type HostAnswer, type HostReach } from '../../../../servers/host/run-script.js';
 import type { DcosCluster, DcosHosts } from '../../cluster-file.js';
 import type { MesosAccess } from '../../observe/services/mesos-access.js';
+import { isRegistered } from './registration.js';
 
 /** The masters that know the agents, and how to reach them. */
 export interface AgentSources extends DcosHosts, HostReach {
@@ -97,10 +98,11 @@ export async function readInventory(
   missing(cluster.agents.private, 'slave', 'the cluster file');
   missing(cluster.agents.public, 'slave_public', 'the cluster file');
   // A host can be listed twice, with an old id and with a new one.
-  for (const { address, isActive, attributes } of inMesos) {
+  for (const entry of inMesos) {
+    const { address, attributes } = entry;
     if (address === null || all.get(address)?.down === null) continue;
     const role = all.get(address)?.role ?? (attributes['public_ip'] === 'true' ? 'slave_public' : 'slave');
-    all.set(address, { address, role, attributes, down: isActive ? null : 'not active in Mesos' });
+    all.set(address, { address, role, attributes, down: isRegistered(entry) ? null : 'not active in Mesos' });
   }
   const withAttributes = new Set(inMesos.map(({ address }) => address));
   const wanted = select(
@@ -163,14 +165,15 @@ function valuesIn(answer: HostAnswer, name: string): readonly string[] {
 }
 
 /** The agents of Mesos, or why they are not known. */
-export async function agentsOfLeader(
-  { access, masters, signal }: Pick<AgentSources, 'access' | 'masters' | 'signal'>,
-  timeoutMs = 10_000,
-): Promise<readonly ListedAgent[] | string> {
+export async function agentsOfLeader({
+  access,
+  masters,
+  signal,
+}: Pick<AgentSources, 'access' | 'masters' | 'signal'>): Promise<readonly ListedAgent[] | string> {
   const ask = access.clientThrough(masters);
-  const leader = await findMesosLeader(masters, { timeoutMs, signal, ask });
+  const leader = await findMesosLeader(masters, { timeoutMs: 10_000, signal, ask });
   if ('reason' in leader) return leader.reason;
-  const listed = await queryAgentList(leader.address, { timeoutMs: 6 * timeoutMs, signal, ask });
+  const listed = await queryAgentList(leader.address, { timeoutMs: 60_000, signal, ask });
   return listed.kind === 'answered' ? listed.value : `/slaves of ${leader.address}: ${listed.reason}`;
 }
 

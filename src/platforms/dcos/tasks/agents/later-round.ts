@@ -6,7 +6,7 @@ import { findMesosLeader } from '../../../../clients/mesos-inventory.js';
 import { notOk, ok, type OrProblem } from '../../../../engine/contract/host-problem.js';
 import type { Address } from '../../../../model/ensemble.js';
 import type { HostReach } from '../../../../servers/host/run-script.js';
-import type { ClusterAgents, EarlierRuns } from '../../../contract/cluster-agents.js';
+import type { AgentsContext, ClusterAgents, EarlierRuns } from '../../../contract/cluster-agents.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { runOnBootstrap } from '../configuration/configuration-job.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';
@@ -14,11 +14,14 @@ import { readMasterConfiguration } from '../configuration/master-configuration.j
 import { earlierScript } from '../configuration/served-scripts.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import { type MesosAccess, mesosAccess } from '../../observe/services/mesos-access.js';
+import { ActivityWatch } from '../activity/activity-watch.js';
 import type { AgentTarget } from './agent-host.js';
 import { agentScript } from './agent-script.js';
 import { findEndingTasks } from './ending-tasks.js';
 import { activeAmong, addressesOf, downIn, readInventory } from './inventory.js';
-import { inspectAgents, runRound } from './round.js';
+import { leaderEntries } from './leader-entries.js';
+import { inspectAgents, type JudgeActivity, runRound } from './round.js';
+import type { AgentRound } from './update-agent.js';
 
 type Hosts = DcosHosts & HostReach;
 
@@ -45,6 +48,12 @@ export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<Or
     upgradeUrl: upgradeUrl.kind === 'ok' ? upgradeUrl.value : '',
   };
   const addresses = addressesOf(inventory);
+  const roundIn = (context: AgentsContext): AgentRound => ({
+    ...sources,
+    target,
+    context,
+    entryOf: leaderEntries(sources, context.elapsedMs),
+  });
   return ok({
     ...running,
     addresses,
@@ -52,8 +61,7 @@ export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<Or
     untouched: inventory.untouched,
     notes: inventory.notes,
     updateScript: upgradeUrl.kind === 'ok' ? ok(exported(hosts, target)) : upgradeUrl,
-    inspect: (context, onResult) =>
-      inspectAgents({ ...sources, target, context }, inventory.agents, onResult),
+    inspect: (context, onResult) => inspectAgents(roundIn(context), inventory.agents, onResult),
     endingTasks: async () => (await findEndingTasks(sources, activeAmong(inventory.agents))).found,
     update: (context) => {
       // With `external: true`, runs leave the agents to another program. This command updates them anyway.
@@ -61,7 +69,14 @@ export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<Or
         ...cluster,
         agentsRollout: cluster.agentsRollout && { ...cluster.agentsRollout, external: false },
       };
-      return runRound({ ...sources, cluster: own, target, context }, addresses, { kind: 'last' });
+      const watch = new ActivityWatch('change');
+      // An agent that is down now can need this very round.
+      const down = new Set(downIn(inventory).map(({ agent }) => agent));
+      const judgeActivity: JudgeActivity = (isExcused) =>
+        watch.judge({ ...sources, elapsedMs: context.elapsedMs }, undefined, {
+          isExcused: (agent) => down.has(agent) || isExcused(agent),
+        });
+      return runRound({ ...roundIn(context), cluster: own, judgeActivity }, addresses, { kind: 'last' });
     },
   });
 }
@@ -70,8 +85,9 @@ function exported({ cluster }: Hosts, target: AgentTarget): string {
   return `#!/bin/sh
 # Written by \`succession agents --export\` for the cluster ${cluster.name}. Run it as root on each agent, as often as you like.
 # Exit status 0: the agent has the configuration below and is healthy. Export again after each change of the masters.
+# ${cluster.dcos.security === 'strict' ? 'It has no token to ask the Mesos leader whether the agent is registered: run `succession agents --check` afterwards.' : 'It waits until the Mesos leader lists the agent as active.'}
 # It leaves a stopped Mesos agent as it is. It does not ask before a restart ends tasks of frameworks that do not checkpoint.
-${agentScript(cluster, target)}`;
+${agentScript(cluster, target, 'script')}`;
 }
 
 function noLeader(seen: string): OrProblem<never> {

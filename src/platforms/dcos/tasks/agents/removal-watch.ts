@@ -1,5 +1,5 @@
-// Pauses a round while Mesos gives up agents: the round itself can be the cause, and the tasks of these agents
-// need the other agents.
+// Pauses a round until the agents and frameworks have found a new leader, and while Mesos gives up agents: the round
+// itself can be the cause, and the tasks of these agents need the other agents.
 //
 // Up to DC/OS 1.11, Mesos removes one such agent in 20 minutes, and from 1.12.0 on 100 a minute
 // (`MESOS_SLAVE_REMOVAL_RATE_LIMIT` in gen/dcos-config.yaml). The watch counts an agent when Mesos schedules its
@@ -7,6 +7,8 @@
 
 import { findMesosLeader, type ElectedMaster } from '../../../../clients/mesos-inventory.js';
 import { countWords } from '../../../../model/wording.js';
+import type { ActivityVerdict } from '../activity/activity-watch.js';
+import { isSameTerm } from '../activity/read-activity.js';
 import type { AgentRound } from './update-agent.js';
 
 /**
@@ -17,33 +19,58 @@ const quietMs = 300_000;
 /** Mesos answers at most two requests for metrics a second. */
 export const watchMs = 5_000;
 
+/** Why no agent can begin now. */
+export type Objection = { readonly kind: 'pause'; readonly reason: string } | RoundHalt;
+
+/** Why the round stops. Without a `remedy`, those of the failed agents apply. */
+export interface RoundHalt {
+  readonly kind: 'halt';
+  readonly reason: string;
+  readonly remedy: string | null;
+}
+
 /**
- * Returns the function that says why no agent can begin now; null: one can. Removals before its first call
- * don't count.
+ * Returns the function that objects; null: an agent can begin. Removals before its first call don't count. It calls
+ * `judgeActivity` for each leader, until that has passed once.
  */
-export function removalWatch({ access, masters, signal, context }: AgentRound): () => Promise<string | null> {
-  let last: ElectedMaster | null = null;
+export function removalWatch(
+  { access, masters, signal, context }: AgentRound,
+  judgeActivity: () => Promise<ActivityVerdict | null>,
+): () => Promise<Objection | null> {
+  let last: { readonly leader: ElectedMaster; readonly askedAtMs: number } | null = null;
   /** The count without the removals that pause the round. */
   let accepted = 0;
   let quietAt = 0;
-  let askedAt = -Infinity;
-  let reason: string | null = null;
-  return async () => {
-    if (context.elapsedMs() - askedAt < watchMs) return reason;
-    const order = [...new Set([...(last === null ? [] : [last.address]), ...masters])];
+  let areBack = false;
+  const ask = async (): Promise<Objection | null> => {
+    const order = [...new Set([...(last === null ? [] : [last.leader.address]), ...masters])];
     const leader = await findMesosLeader(order, {
       timeoutMs: 10_000,
       signal,
       ask: access.clientThrough(masters),
     });
-    askedAt = context.elapsedMs();
-    if ('reason' in leader) return (reason = leader.reason);
-    if (leader.address !== last?.address) accepted = leader.removals;
-    else if (leader.removals > last.removals) quietAt = askedAt + quietMs;
-    if (askedAt >= quietAt || leader.removals < accepted) accepted = leader.removals;
-    last = leader;
+    if ('reason' in leader) return { kind: 'pause', reason: leader.reason };
+    const askedAtMs = context.elapsedMs();
+    if (last === null || !isSameTerm(last, { leader, askedAtMs }))
+      [accepted, areBack] = [leader.removals, false];
+    else if (leader.removals > last.leader.removals) quietAt = askedAtMs + quietMs;
+    if (askedAtMs >= quietAt || leader.removals < accepted) accepted = leader.removals;
+    last = { leader, askedAtMs };
+    const verdict = areBack ? null : await judgeActivity();
+    if (verdict?.kind === 'awaited') return { kind: 'pause', reason: verdict.seen };
+    if (verdict?.kind === 'overdue') return { kind: 'halt', reason: verdict.seen, remedy: verdict.remedy };
+    areBack = true;
     const count = leader.removals - accepted;
-    return (reason =
-      count === 0 ? null : `Mesos has given up ${countWords(count, 'agent')} during this round`);
+    const reason = `Mesos has given up ${countWords(count, 'agent')} during this round`;
+    return count === 0 ? null : { kind: 'pause', reason };
+  };
+  let known: { readonly objection: Objection | null; readonly atMs: number } = {
+    objection: null,
+    atMs: -Infinity,
+  };
+  return async () => {
+    if (context.elapsedMs() - known.atMs >= watchMs)
+      known = { objection: await ask(), atMs: context.elapsedMs() };
+    return known.objection;
   };
 }

@@ -62,7 +62,7 @@ test('no agent begins after an error, also if it comes during a pause', async ()
 
 test('a round pauses without a leader, and stops after half an hour', async () => {
   const fleet = new SimulatedAgents(3);
-  fleet.later(30_000, () => (fleet.hasLeader = false));
+  fleet.onResult = () => (fleet.hasLeader = false);
   expect((await fleet.round())?.outcome.kind).toBe('failed');
   expect([fleet.results.length, fleet.nowMs]).toEqual([1, 1_860_000]);
 });

@@ -9,8 +9,11 @@ import { countWords, firstOf } from '../../../../model/wording.js';
 import { compact } from '../../../../model/compact.js';
 import type { AgentEnd, EndingOnAgent, RoundEnd } from '../../../contract/cluster-agents.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
+import type { ActivityVerdict } from '../activity/activity-watch.js';
+import { reregisterMs } from '../activity/activity-wording.js';
 import { agentScript } from './agent-script.js';
 import { endingNote, findEndingTasks } from './ending-tasks.js';
+import { FailingApps } from './failing-apps.js';
 import {
   activeAmong,
   addressesOf,
@@ -20,7 +23,7 @@ import {
   type Inventory,
   readInventory,
 } from './inventory.js';
-import { removalWatch, watchMs } from './removal-watch.js';
+import { removalWatch, type RoundHalt, watchMs } from './removal-watch.js';
 import { rollOut, rolloutOf } from './roll-out.js';
 import { isHarmed, Tally } from './tally.js';
 import { TaskConsent } from './task-consent.js';
@@ -28,8 +31,6 @@ import { inspectAgent, type AgentRound, updateAgent } from './update-agent.js';
 
 /** After a pause of this length the round stops. */
 const maxPauseMs = 1_800_000;
-/** Agents register again within this time after an election (`agent_reregister_timeout` of Mesos). */
-const leaderMs = 600_000;
 const maxInspections = 64;
 
 /**
@@ -38,7 +39,15 @@ const maxInspections = 64;
  */
 export type RoundPlace = { readonly kind: 'last' } | { readonly kind: 'interim'; readonly run: string };
 
-interface Round extends AgentRound {
+/** Whether the frameworks and the agents that are not excused are active. Null: the round need not wait for that. */
+export type JudgeActivity = (isExcused: (agent: string) => boolean) => Promise<ActivityVerdict | null>;
+
+interface WatchedRound extends AgentRound {
+  readonly judgeActivity: JudgeActivity;
+}
+
+interface Round extends WatchedRound {
+  readonly failingApps: FailingApps;
   readonly place: RoundPlace;
   readonly consent: TaskConsent;
 }
@@ -47,7 +56,7 @@ interface Round extends AgentRound {
  * Gives the configuration to each agent that the log does not have as done. `earlier`: see `readInventory`.
  */
 export async function runRound(
-  given: AgentRound,
+  given: WatchedRound,
   earlier: readonly Address[],
   place: RoundPlace,
 ): Promise<RoundEnd> {
@@ -60,9 +69,15 @@ export async function runRound(
     given.masters,
   );
   const target = { ...given.target, clusterId: first.clusterId };
-  const round = { ...given, target, place, consent: new TaskConsent(context) };
+  const round = {
+    ...given,
+    target,
+    place,
+    consent: new TaskConsent(context),
+    failingApps: new FailingApps(),
+  };
   const tally = new Tally(rolloutOf(cluster), first.agents, results);
-  if (first.trouble !== null) return judge(round, tally, first, first.trouble);
+  if (first.trouble !== null) return judge(round, tally, first, haltFor(first.trouble));
   await context.agentLog.listed(addressesOf(first), downIn(first));
   const toDo = first.agents.filter(({ address }) => !tally.done.has(address));
   if (tally.rollout.external) {
@@ -89,7 +104,7 @@ export async function runRound(
 
   // Agents can join during a round, return after a lost connection, and leave after their update.
   const second = await awaitInventory(round, addressesOf(first), []);
-  if (second.trouble !== null) return judge(round, tally, first, second.trouble);
+  if (second.trouble !== null) return judge(round, tally, first, haltFor(second.trouble));
   tally.agents = second.agents;
   if (second.agents.some((agent) => tally.isNew(agent)))
     await context.agentLog.listed(addressesOf(second), []);
@@ -120,9 +135,15 @@ export async function runRound(
   return judge(round, tally, both, await pass(old, 'retry'));
 }
 
+function haltFor(reason: string): RoundHalt {
+  return { kind: 'halt', reason, remedy: null };
+}
+
 /** The tasks that the update of these agents would end. Agents that are done already do not restart. */
 async function tasksToEnd(round: Round, agents: readonly Agent[]): Promise<readonly EndingOnAgent[]> {
-  const { found } = await findEndingTasks(round, activeAmong(agents));
+  const { found } = await findEndingTasks(round, activeAmong(agents), (reading) =>
+    round.failingApps.note(reading),
+  );
   const done = new Set<Address>();
   await inspectAgents(
     round,
@@ -187,7 +208,7 @@ async function awaitInventory(
   keepers: readonly Address[],
 ): Promise<Inventory> {
   const { context, signal } = round;
-  const until = context.elapsedMs() + leaderMs;
+  const until = context.elapsedMs() + reregisterMs;
   for (;;) {
     const inventory = await readInventory(round, earlier, keepers);
     const leftMs = until - context.elapsedMs();
@@ -205,7 +226,11 @@ function passOver(round: Round, tally: Tally) {
   const { context, signal } = round;
   const show = (note?: string): void => context.progress(tally.progress(note));
   const script = agentScript(round.cluster, round.target);
-  const objection = removalWatch(round);
+  const objection = removalWatch(round, () =>
+    round.judgeActivity(
+      (agent) => tally.atWork.has(agent) || tally.open.has(agent) || tally.skipped.has(agent),
+    ),
+  );
   const work = async ({ address }: Agent, isRetry: boolean): Promise<void> => {
     const before = tally.open.get(address);
     const startedAt = context.elapsedMs();
@@ -215,6 +240,7 @@ function passOver(round: Round, tally: Tally) {
     const result = await updateAgent(round, address, {
       script,
       losses: tally.losses,
+      failingApps: round.failingApps,
       earlierTries: tally.triesOf(address),
       say,
       consent: round.consent,
@@ -227,19 +253,19 @@ function passOver(round: Round, tally: Tally) {
     if (result.result !== 'skipped') await context.agentLog.ended(result);
     show();
   };
-  return async (agents: readonly Agent[], mode: 'retry' | 'within-budget'): Promise<string | null> => {
-    let halt: string | null = null;
+  return async (agents: readonly Agent[], mode: 'retry' | 'within-budget'): Promise<RoundHalt | null> => {
+    let halt: RoundHalt | null = null;
     const isOver = (): boolean => isStopping(round) || (mode !== 'retry' && tally.isSpent);
     const admits = async (): Promise<boolean> => {
       const until = context.elapsedMs() + maxPauseMs;
       while (!isOver()) {
-        const reason = await objection();
-        if (reason === null) return !isOver();
-        if (context.elapsedMs() >= until) {
-          halt = `paused for ${maxPauseMs / 60_000} minutes: ${reason}`;
-          break;
-        }
-        show(`paused: ${reason}`);
+        const found = await objection();
+        if (found === null) return !isOver();
+        if (found.kind === 'halt') halt = found;
+        else if (context.elapsedMs() >= until)
+          halt = haltFor(`paused for ${maxPauseMs / 60_000} minutes: ${found.reason}`);
+        if (halt !== null) break;
+        show(`paused: ${found.reason}`);
         await context.sleep(watchMs, signal);
       }
       return false;
@@ -262,7 +288,7 @@ async function judge(
   round: Round,
   tally: Tally,
   inventory: Inventory,
-  halt: string | null,
+  halt: RoundHalt | null,
 ): Promise<RoundEnd> {
   const total = tally.agents.length + inventory.untouched.length;
   const open = [...tally.open.values()];
@@ -313,10 +339,11 @@ async function judge(
     });
   }
   const failed = `${counted.length} of ${total} agents ${tally.rollout.external ? 'are not done' : 'failed or did not answer'}`;
-  const reason = compact([halt ?? failed, waiting.length > 0 && `${waiting.length} were not updated`]).join(
-    '; ',
-  );
-  return end({ kind: 'failed', reason, evidence, remedy });
+  const reason = compact([
+    halt?.reason ?? failed,
+    waiting.length > 0 && `${waiting.length} were not updated`,
+  ]).join('; ');
+  return end({ kind: 'failed', reason, evidence, remedy: halt?.remedy ?? remedy });
 }
 
 /** Each remedy once, with its agents. */

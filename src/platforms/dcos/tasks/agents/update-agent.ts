@@ -14,12 +14,24 @@ import { agentFaults, type AgentHost, agentHostIn, type AgentTarget } from './ag
 import { agentInspectionScript, agentScriptMs, agentSilenceMs, settleMs } from './agent-script.js';
 import { type AgentBefore, beforeSchema, isWhole, judgeTasks, type Losses } from './agent-tasks.js';
 import { endingTaskWords } from './ending-tasks.js';
+import type { FailingApps } from './failing-apps.js';
 import { agentReach, type AgentSources } from './inventory.js';
+import type { EntryOf, LeaderEntry } from './leader-entries.js';
+import {
+  agentLogRemedy,
+  type AgentStart,
+  openAgentPorts,
+  registerMs,
+  registrationFault,
+  registrationOf,
+  startOf,
+} from './registration.js';
 import type { TaskConsent } from './task-consent.js';
 
 export interface AgentRound extends AgentSources {
   readonly target: AgentTarget;
   readonly context: AgentsContext;
+  readonly entryOf: EntryOf;
 }
 
 /** What the update of one agent gets from its round. */
@@ -27,6 +39,7 @@ export interface Update {
   /** `agentScript`, the same for all. */
   readonly script: string;
   readonly losses: Losses;
+  readonly failingApps: FailingApps;
   /**
    * How often the journal has this agent as done or failed. The number becomes part of `AgentBefore.by`, so
    * that the list of Mesos tasks that the host has stored for an earlier try is not used again.
@@ -37,13 +50,19 @@ export interface Update {
   readonly consent?: TaskConsent;
 }
 
+/** What the agent and the leader said before this process sent the script. */
+interface Former {
+  readonly own: AgentBefore;
+  readonly startedAt: number | null;
+  readonly listed: LeaderEntry | null;
+}
+
 /** A healthy agent gets this long to report its tasks. Executors that connect later are lost. */
 const missedMs = 30_000;
 /** After a lost connection the host gets this long to answer again. Then another agent gets its slot. */
 const lostMs = 120_000;
 const pollMs = 5_000;
 
-const readLog = "read `journalctl -u 'dcos-mesos-slave*'` on the agent";
 /** For each code of the script: what comes before its detail, and the remedy. */
 const failures: Readonly<Record<string, readonly [seen: string, remedy: string]>> = {
   role: ['nothing was changed: ', 'name it in agents.except of the cluster file'],
@@ -60,11 +79,8 @@ export async function updateAgent(round: AgentRound, agent: Address, update: Upd
   const mesos = await mesosOf(round, agent, 'tasks');
   const by = update.earlierTries === 0 ? context.id : `${context.id}/${update.earlierTries}`;
   const objection = objectionTo(round, agent, mesos, update);
-  const own: AgentBefore =
-    mesos.kind === 'known'
-      ? { by, id: mesos.id, tasks: mesos.tasks, ending: objection === null ? mesos.ending : [] }
-      : { by, id: null, tasks: [], ending: [] };
-  const script = `before=${quote(JSON.stringify(own))}
+  const former = await formerState(round, mesos, update, { by, mayRestart: objection === null });
+  const script = `before=${quote(JSON.stringify(former.own))}
 may_restart=${objection === null ? 'yes' : 'no'}
 ${update.script}`;
   const until = context.elapsedMs() + agentScriptMs;
@@ -81,7 +97,7 @@ ${update.script}`;
     const end = await agentReach(round).transport.run(agent, script, options);
     if (end.kind === 'exited') {
       const isHeldBack = hostLines(end.stdout).some(([key, code]) => key === 'failed' && code === 'tasks');
-      return isHeldBack && objection !== null ? objection : judgeEnd(round, agent, end, own, update);
+      return isHeldBack && objection !== null ? objection : judgeEnd(round, agent, end, former, update);
     }
     if (heardAt === null) return notReached(agent, end.reason);
     const now = context.elapsedMs();
@@ -91,6 +107,22 @@ ${update.script}`;
     }
     await context.sleep(Math.min(tries * 1000, pollMs), signal);
   }
+}
+
+async function formerState(
+  { entryOf }: AgentRound,
+  mesos: AgentReading,
+  { failingApps }: Update,
+  { by, mayRestart }: { readonly by: string; readonly mayRestart: boolean },
+): Promise<Former> {
+  if (mesos.kind !== 'known')
+    return { own: { by, id: null, tasks: [], failing: [], ending: [] }, startedAt: null, listed: null };
+  failingApps.note(mesos);
+  const { id, startedAt } = mesos;
+  const failing = failingApps.tasksIn(mesos);
+  const tasks = mesos.tasks.filter((task) => !failing.includes(task));
+  const own = { by, id, tasks, failing, ending: mayRestart ? mesos.ending : [] };
+  return { own, startedAt, listed: await entryOf(id) };
 }
 
 /** Why the agent must not restart, as its result in case it needs a restart. Null: it can restart. */
@@ -116,35 +148,83 @@ async function judgeEnd(
   round: AgentRound,
   agent: Address,
   end: CommandResult & { readonly kind: 'exited' },
-  own: AgentBefore,
-  { losses }: Update,
+  former: Former,
+  { losses, say }: Update,
 ): Promise<AgentEnd> {
-  const { context, signal } = round;
+  const { own } = former;
   const { values, host } = readEnd(round, agent, end);
   if ('result' in host) return host;
   const kept = beforeSchema.safeParse(jsonIn(values.get('before') ?? '')).data;
   // An earlier process of this try could have started the unit. The host has then kept the older state.
   const known = kept?.by === own.by ? { ...kept, id: kept.id ?? (values.get('idBefore') || null) } : own;
   const wasRead = (kept?.by === own.by ? kept : own).id !== null;
+  const mesos = await awaitHealth(round, host, { ...former, own: known }, say);
+  if ('result' in mesos) return mesos;
+  const result = judgeTasks(known, host, mesos, losses);
+  if (values.get('did') !== 'upgrade' || (wasRead && mesos.kind === 'known')) return result;
+  const note = `its tasks were not compared: Mesos did not list them ${wasRead ? 'after' : 'before'} the update`;
+  return { ...result, seen: result.seen === '' ? note : `${result.seen}; ${note}` };
+}
+
+/** Waits until the agent is healthy, is registered, and has had time to report its tasks. A result: it has failed. */
+async function awaitHealth(
+  round: AgentRound,
+  host: AgentHost,
+  former: Former,
+  say: Update['say'],
+): Promise<AgentReading | AgentResult> {
+  const { context, signal } = round;
   const inspectedAt = context.elapsedMs();
   // The script has read the metrics, unless they need a token.
   const parts = round.cluster.dcos.security === 'strict' ? 'all' : 'tasks';
-  let healthySince: number | null = null;
-  for (;;) {
+  let state = { name: '', since: inspectedAt };
+  for (let tries = 1; ; tries += 1) {
     const { mesos, faults } = await faultsOf(round, host, inspectedAt, parts);
-    if (signal.aborted) return plainResult(agent, 'unknown', 'the run was stopped', 'check the agent');
+    const lack =
+      faults.length > 0
+        ? { result: plainResult(host.address, 'failed', faults.join('; '), agentLogRemedy), leader: null }
+        : await lackOfRegistration(round, host, mesos, former);
+    if (signal.aborted) return plainResult(host.address, 'unknown', 'the run was stopped', 'check the agent');
     const now = context.elapsedMs();
-    healthySince = faults.length > 0 ? null : (healthySince ?? now);
-    if (healthySince === null) {
-      if (now - inspectedAt >= settleMs) return plainResult(agent, 'failed', faults.join('; '), readLog);
-    } else if (isWhole(known, host, mesos) || now - healthySince >= missedMs) {
-      const result = judgeTasks(known, host, mesos, losses);
-      if (values.get('did') !== 'upgrade' || (wasRead && mesos.kind === 'known')) return result;
-      const note = `its tasks were not compared: Mesos did not list them ${wasRead ? 'after' : 'before'} the update`;
-      return { ...result, seen: result.seen === '' ? note : `${result.seen}; ${note}` };
+    // Each new leader gives the agent its whole time again.
+    const name = lack === null ? 'healthy' : (lack.leader ?? '');
+    if (name !== state.name) state = { name, since: now };
+    if (lack === null) {
+      if (isWhole(former.own, host, mesos) || now - state.since >= missedMs) return mesos;
+    } else {
+      const isOverdue = lack.leader !== null && now - state.since >= registerMs;
+      if (isOverdue || now - inspectedAt >= settleMs) return lack.result;
+      say(lack.result.seen);
     }
-    await context.sleep(pollMs, signal);
+    await context.sleep(Math.min(tries * 1000, pollMs), signal);
   }
+}
+
+/** Null: the leader has registered the agent's present process. `leader` is null if none was read. */
+async function lackOfRegistration(
+  { entryOf }: AgentRound,
+  { address, agentId }: AgentHost,
+  mesos: AgentReading,
+  former?: Former,
+): Promise<{ readonly result: AgentResult; readonly leader: Address | null } | null> {
+  const listed = await entryOf(mesos.kind === 'known' ? mesos.id : agentId);
+  if (listed.kind === 'unread') {
+    const seen = `it is not known whether it is registered: ${listed.reason}`;
+    return { result: plainResult(address, 'unknown', seen, 'check that a Mesos master leads'), leader: null };
+  }
+  const { leader, entry } = listed;
+  const fault = registrationFault(registrationOf(entry, startSince(former, mesos, leader)), leader);
+  if (fault === null) return null;
+  const remedy = `${openAgentPorts(leader)}, at once: Mesos gives up a silent agent after 5 minutes. If no firewall is the cause, ${agentLogRemedy}`;
+  return { result: plainResult(address, 'failed', fault, remedy), leader };
+}
+
+function startSince(former: Former | undefined, mesos: AgentReading, leader: Address): AgentStart {
+  const start = startOf(mesos);
+  if (former?.listed?.kind !== 'read' || former.listed.leader !== leader) return start;
+  const registeredAt = former.listed.entry?.registeredAt ?? null;
+  const hasRestarted = start.kind === 'at' && start.seconds !== former.startedAt;
+  return hasRestarted && registeredAt !== null ? { kind: 'after-entry', registeredAt } : start;
 }
 
 /** Whether an agent is done. `failed`: it is not. Read-only; never rejects. */
@@ -157,7 +237,8 @@ export async function inspectAgent(round: AgentRound, agent: Address): Promise<A
   if ('result' in host) return host;
   if (host.stopped) return stoppedAgent(round, host);
   const { mesos, faults } = await faultsOf(round, host, context.elapsedMs(), 'all');
-  if (faults.length === 0) return plainResult(agent, 'done', '', '');
+  if (faults.length === 0)
+    return (await lackOfRegistration(round, host, mesos))?.result ?? plainResult(agent, 'done', '', '');
   const ending = mesos.kind === 'known' ? mesos.ending : [];
   const cost = ending.length === 0 ? [] : [`its restart would end ${endingTaskWords(ending, Infinity)}`];
   return plainResult(agent, 'failed', [...faults, ...cost].join('; '), 'run the exported script on it');
@@ -183,11 +264,11 @@ function readEnd(
   if (status === 0)
     return {
       values,
-      host: host.kind === 'known' ? host : plainResult(agent, 'unknown', host.reason, readLog),
+      host: host.kind === 'known' ? host : plainResult(agent, 'unknown', host.reason, agentLogRemedy),
     };
   if (values.get('failed') === 'stopped' && host.kind === 'known')
     return { values, host: stoppedAgent(round, host) };
-  const [seen, remedy] = ownProperty(failures, values.get('failed') ?? '') ?? ['', readLog];
+  const [seen, remedy] = ownProperty(failures, values.get('failed') ?? '') ?? ['', agentLogRemedy];
   const detail =
     values.get('detail') ?? `the script ended with status ${status}: ${stderr.trim().slice(-300)}`;
   const checks = host.kind === 'known' ? (host.checks?.faults ?? []) : [];

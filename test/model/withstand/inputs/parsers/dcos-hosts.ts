@@ -22,6 +22,7 @@ import {
 } from '../../../../../src/platforms/dcos/tasks/configuration/generator.js';
 import { etcdView } from '../../../../../src/platforms/dcos/tasks/databases/etcd-reading.js';
 import { cockroachReading } from '../../../../../src/platforms/dcos/tasks/databases/leftovers.js';
+import { FailingApps } from '../../../../../src/platforms/dcos/tasks/agents/failing-apps.js';
 import { observeMaster } from '../../../../../src/platforms/dcos/observe/observe-master.js';
 import { newMasterFaults } from '../../../../../src/platforms/dcos/examine/judge-hosts.js';
 import { readClusterNode, readNewMaster } from '../../../../../src/platforms/dcos/examine/read-hosts.js';
@@ -41,6 +42,11 @@ function roundWith(text: string): AgentRound {
     cluster: { ...testCluster, agents: { private: [], public: [] } },
     access: { clientThrough: () => ask, loginFailure: () => Promise.resolve(null) },
     masters: ['a'],
+    entryOf: async (id) => ({
+      kind: 'read',
+      leader: 'a',
+      entry: { id, address: 'a', name: 'a', state: 'active', registeredAt: 1, attributes: {} },
+    }),
     target: { masters: ['a'], package: 'p', upgradeUrl: '' },
     context: {
       ...testTask().context,
@@ -139,6 +145,7 @@ export const dcosParsers: readonly Parser[] = [
       return updateAgent(roundWith(text), 'a', {
         script: '',
         losses,
+        failingApps: new FailingApps(),
         earlierTries: 0,
         say: () => undefined,
       });

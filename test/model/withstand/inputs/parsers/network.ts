@@ -5,7 +5,11 @@ import {
   queryConfiguration,
   queryOwnState,
 } from '../../../../../src/clients/exhibitor.js';
-import { queryAgentList, findMesosLeader } from '../../../../../src/clients/mesos-inventory.js';
+import {
+  queryAgentList,
+  queryFrameworks,
+  findMesosLeader,
+} from '../../../../../src/clients/mesos-inventory.js';
 import { observeAgent } from '../../../../../src/clients/mesos-agent.js';
 import { masterAddress } from '../../../../../src/clients/mesos-election.js';
 import { queryMesosMaster } from '../../../../../src/clients/mesos.js';
@@ -226,8 +230,13 @@ export const networkParsers: readonly Parser[] = [
     seeds: [
       '{"slaves":[{"id":"S0","pid":"slave(1)@10.0.1.1:5051","active":true,"attributes":{"rack":1},"domain":{"fault_domain":{"region":{"name":"r"},"zone":{"name":"z"}}}}],"recovered_slaves":[{"id":"S1","hostname":"h"}]}',
       '{"master/elected":1,"registrar/registry_size_bytes":1,"master/slave_unreachable_scheduled":2}',
+      '{"frameworks":[{"id":"F0","name":"marathon","active":true}]}',
     ],
     parse: (text) =>
-      Promise.all([queryAgentList('a', answering(text)), findMesosLeader(['a'], answering(text))]),
+      Promise.all([
+        queryAgentList('a', answering(text)),
+        queryFrameworks('a', answering(text)),
+        findMesosLeader(['a'], answering(text)),
+      ]),
   },
 ];

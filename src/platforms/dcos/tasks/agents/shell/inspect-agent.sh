@@ -35,13 +35,13 @@ check_master_list() {
   done
 }
 
-# Sets `fault` unless the Mesos agent is registered with a master, and has started after `activated_at`.
-# An older process still works with the former list of masters.
+# Sets `fault` unless the Mesos agent knows who leads, and has started after `activated_at`. An older process
+# still works with the former list of masters. Only the leader can tell whether the agent is registered.
 check_mesos() {
   metrics=$(curl -s -m 10 "http://$(/opt/mesosphere/bin/detect_ip):5051/metrics/snapshot")
   case $metrics in
     *'/registered":1'*) ;;
-    *) fault='its Mesos agent is not registered' ;;
+    *) fault='its Mesos agent has found no leading master' ;;
   esac
   case $metrics in
     *'/uptime_secs":'*)
@@ -50,8 +50,8 @@ check_mesos() {
       ;;
     *) uptime_s= ;;
   esac
-  [ "${uptime_s:-0}" -le $(($(date +%s) - activated_at + clock_error_s)) ] ||
-    fault='its Mesos agent has not restarted'
+  started_at=$(($(date +%s) - ${uptime_s:-0}))
+  [ "$started_at" -ge $((activated_at - clock_error_s)) ] || fault='its Mesos agent has not restarted'
 }
 
 # Prints what systemd knows about the unit of the Mesos agent, with the time of its last stop.

@@ -16,11 +16,13 @@
 # script then begins no upgrade, but still waits for one that has begun.
 
 . ./inspect-agent.sh
+. ./await-leader.sh
 : "${state_root?}"      # The folder for the files of Succession on this host.
 : "${unit?}"            # The name of the systemd unit, and of its folder in state_root.
 : "${unit_script?}"     # The text of upgrade-unit.sh, with its inputs.
 : "${download_status?}" # The status of the unit after a failed download.
 : "${settle_s?}"        # How long the agent can take to become healthy after the upgrade.
+: "${asks_leader?}"     # yes or no: whether the script also waits until the agent is registered.
 
 folder=$state_root/$unit
 before=${before-}
@@ -101,6 +103,13 @@ await_health() {
   done
 }
 
+# succeed WHAT_WAS_DONE
+succeed() {
+  [ "$asks_leader" = no ] || await_leader ||
+    end unregistered 'no leading Mesos master lists it as active since its start; check ports 2181 and 5050 of the masters, and 5051 here'
+  end '' "$1"
+}
+
 main() {
   umask 077
   lock_host
@@ -116,10 +125,11 @@ main() {
     { [ "$status" = 0 ] && [ "$package" != "$wanted_package" ]; }; then
     [ ! -d "$folder" ] || rm -rf "$folder"
     [ "$stopped" = no ] || end stopped 'its Mesos agent is stopped, and an upgrade would start it'
-    [ -n "$fault" ] || end '' 'nothing'
+    [ -n "$fault" ] || succeed nothing
     [ "$may_restart" = yes ] || end tasks 'a restart can end Mesos tasks'
     [ -z "$docker_fault" ] || end docker "$docker_fault"
     store_before
+    [ "$asks_leader" = no ] || former_entry=$(entry_time)
     { mkdir "$folder" && echo "$wanted_package" >"$folder/package"; } || end host "can't write to $folder"
     start_unit
     await_unit
@@ -136,7 +146,7 @@ main() {
     *) end upgrade "status $status: $(tail -c 500 "$folder/output")" ;;
   esac
   await_health
-  end '' upgrade
+  succeed upgrade
 }
 
 # Under `sh -s`, the standard input is the script itself. No command may read from it.

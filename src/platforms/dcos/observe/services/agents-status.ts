@@ -1,0 +1,112 @@
+// What `status` says about the agents.
+
+import { isIPv4 } from 'node:net';
+import type { ServiceOptions } from '../../../../clients/http.js';
+import { observeAgent } from '../../../../clients/mesos-agent.js';
+import { findMesosLeader, type ListedAgent, queryAgentList } from '../../../../clients/mesos-inventory.js';
+import type { ServiceStatus } from '../../../../engine/contract/service-status.js';
+import type { Address } from '../../../../model/ensemble.js';
+import { countWords } from '../../../../model/wording.js';
+import { mapConcurrent } from '../../../../remote/map-concurrent.js';
+import type { DcosCluster } from '../../cluster-file.js';
+import { agentKey, isWithinBudget } from '../../tasks/activity/compare-activity.js';
+import { hasAgents, select } from '../../tasks/agents/inventory.js';
+import {
+  agentLogRemedy,
+  type AgentStart,
+  isRegistered,
+  openAgentPorts,
+  startOf,
+} from '../../tasks/agents/registration.js';
+
+export interface AgentsStatus extends Pick<ServiceStatus, 'registrations'> {
+  readonly findings: NonNullable<ServiceStatus['dependent']>['findings'];
+}
+
+const agentsAtOnce = 64;
+
+/** `options` are for the masters, and `agentOptions` for the agents. Read-only; never rejects. */
+export async function agentsStatus(
+  cluster: DcosCluster,
+  options: ServiceOptions,
+  agentOptions: ServiceOptions,
+): Promise<AgentsStatus> {
+  const unread = (reason: string): AgentsStatus => {
+    const unregistered = selectedAgents(cluster, []);
+    const seen = `the agents were not read: ${reason}`;
+    const remedy = 'check the access to port 5050 of the masters';
+    const counts = { hosts: 'agents', listed: unregistered.length, registered: 0, unregistered };
+    return {
+      registrations: unregistered.length === 0 ? [] : [{ ...counts, unread: true }],
+      findings: hasAgents(cluster) ? [{ effect: 'unchecked', host: null, seen, remedy }] : [],
+    };
+  };
+  const [leader, processes] = await Promise.all([
+    findMesosLeader(cluster.masters, options),
+    agentProcesses(cluster, agentOptions),
+  ]);
+  if ('reason' in leader) return unread(leader.reason);
+  const answer = await queryAgentList(leader.address, { ...options, timeoutMs: 6 * options.timeoutMs });
+  if (answer.kind !== 'answered') return unread(`/slaves of ${leader.address}: ${answer.reason}`);
+  const entries = answer.value;
+  const agents = selectedAgents(cluster, entries);
+  const unregistered = unregisteredAmong(agents, entries, processes);
+  // The leader only counts the agents that it has given up. The cluster file can name some of them.
+  const inMesos = new Set(entries.map(agentKey));
+  const named = [...agents, ...(cluster.agents.except ?? [])].filter(
+    (one) => isIPv4(one) && !inMesos.has(one),
+  );
+  const { unreachableAgents: unreachable } = leader;
+  const unnamed = cluster.agents.only === undefined ? Math.max(0, unreachable - named.length) : 0;
+  const [listed, registered] = [agents.length + unnamed, agents.length - unregistered.length];
+  const known = Math.max(listed, hasAgents(cluster) ? 0 : entries.length + unreachable);
+  const hasNone = known > 0 && !entries.some((entry) => isRegistered(entry));
+  const seen = hasNone
+    ? `no agent is registered with the Mesos leader ${leader.address}`
+    : `${listed - registered} of ${countWords(listed, 'agent')} ${listed - registered === 1 ? 'is' : 'are'} not registered`;
+  const remedy = `${openAgentPorts(leader.address)}, and ${agentLogRemedy}. Name an agent that is gone for good in agents.except of the cluster file`;
+  const isFine = !hasNone && isWithinBudget(cluster, listed - registered, listed);
+  return {
+    registrations: listed === 0 ? [] : [{ hosts: 'agents', listed, registered, unregistered, unreachable }],
+    findings: isFine ? [] : [{ effect: hasNone ? 'outage' : 'risk', host: null, seen, remedy }],
+  };
+}
+
+/** Those of the cluster file first. */
+function selectedAgents(cluster: DcosCluster, entries: readonly ListedAgent[]): readonly Address[] {
+  const all = [
+    ...[...cluster.agents.private, ...cluster.agents.public].map((address) => ({ address, attributes: {} })),
+    ...entries.map((entry) => ({ ...entry, address: agentKey(entry) })),
+  ];
+  const distinct = new Map(all.map((agent) => [agent.address, agent]));
+  return select([...distinct.values()], cluster).map(({ address }) => address);
+}
+
+type AgentProcess = { readonly id: string; readonly start: AgentStart } | 'needs-login' | 'no-answer';
+
+/** The entry of an agent can outlive its process by 5 minutes. So the agents of the cluster file are also asked themselves. */
+async function agentProcesses(
+  cluster: DcosCluster,
+  options: ServiceOptions,
+): Promise<ReadonlyMap<Address, AgentProcess>> {
+  const ask = async (agent: Address): Promise<readonly [Address, AgentProcess]> => {
+    const own = await observeAgent(agent, options, 'tasks');
+    if (own.kind === 'known') return [agent, { id: own.id, start: startOf(own) }];
+    return [agent, own.kind === 'forbidden' ? 'needs-login' : 'no-answer'];
+  };
+  return new Map(await mapConcurrent(selectedAgents(cluster, []), ask, agentsAtOnce));
+}
+
+function unregisteredAmong(
+  agents: readonly Address[],
+  entries: readonly ListedAgent[],
+  processes: ReadonlyMap<Address, AgentProcess>,
+): readonly Address[] {
+  const active = new Set(entries.filter((entry) => isRegistered(entry)).map(agentKey));
+  const byId = new Map(entries.map((entry) => [entry.id, entry]));
+  return agents.filter((agent) => {
+    const own = processes.get(agent);
+    if (own === undefined || own === 'needs-login') return !active.has(agent);
+    return own === 'no-answer' || !isRegistered(byId.get(own.id), own.start);
+  });
+}
