@@ -7,7 +7,8 @@ const blockSize = 32_768;
 const statusNumbers = { VOTING: 1, RECOVERING: 2, STARTING: 3, EMPTY: 4 };
 
 /** The stand-in itself never truncates its log. */
-export type StoredRecord = LogRecord | { readonly position: number; readonly truncateTo: number };
+export type StoredRecord =
+  LogRecord | { readonly position: number; readonly truncateTo: number } | { readonly tombstone: number };
 
 /** A LevelDB without tables. */
 export function levelDbFiles(records: readonly StoredRecord[]): ReadonlyMap<string, Buffer> {
@@ -33,6 +34,7 @@ function keyAndValue(record: StoredRecord): readonly (readonly [number, Buffer])
   if ('status' in record)
     return [[0, message({ 1: 3, 4: message({ 1: statusNumbers[record.status], 2: 0 }) })]];
   if ('truncateTo' in record) return [action(record.position, { 8: message({ 1: record.truncateTo }) })];
+  if ('tombstone' in record) return [action(record.tombstone, { 6: message({ 1: 1 }) })];
   if (!('entry' in record) || record.entry.value === '') return [];
   const { position, performed, value } = record.entry;
   // In Mesos, position 0 has no write.

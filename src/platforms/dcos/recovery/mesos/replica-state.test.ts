@@ -35,6 +35,8 @@ test.each([
   ['damaged', [{ status: 'RECOVERING' }, write(5)]],
   ['whole', [voting]],
   ['whole', [voting, write(1), write(21), { position: 22, truncateTo: 21 }]],
+  ['whole', [voting, { tombstone: 20 }, write(21)]],
+  ['incomplete', [voting, write(1), { tombstone: 20 }]],
   ['incomplete', [voting, write(1), { position: 22, truncateTo: 21 }]],
 ] as const)('%s: %j', (kind, records) => {
   expect(replicaStateIn(levelDbFiles(records)).kind).toBe(kind);

@@ -15,7 +15,7 @@ export type ReplicaState =
   | { readonly kind: 'damaged'; readonly reason: string };
 
 const recordFields = { action: 3, metadata: 4 };
-const actionFields = { position: 1, performed: 3, append: 7, truncate: 8 };
+const actionFields = { position: 1, performed: 3, nop: 6, append: 7, truncate: 8 };
 const statuses = { voting: 1, recovering: 2 };
 
 /** `files`: the content of its folder, by name. */
@@ -42,15 +42,24 @@ function stateOfRecords(records: readonly Message[]): ReplicaState {
       proposal: numberAt(action, actionFields.performed),
     }))
     .sort((a, b) => b.position - a.position);
-  const missed = partsIn(actions, actionFields.truncate)
-    .map((truncate) => numberAt(truncate, 1))
-    .find((to) => to > last.position);
+  const missed = actions.flatMap(truncationsBy).find((to) => to > last.position);
   return missed === undefined
     ? { kind: 'whole', ...last }
     : {
         kind: 'incomplete',
         reason: `it has missed the write at position ${missed}, which replaces all earlier ones`,
       };
+}
+
+/**
+ * The first position that an action keeps, if it truncates the log. Since Mesos 1.5, a tombstone does that too: a replica gets
+ * one for a position that the others have truncated (`LevelDBStorage::persist`).
+ */
+function truncationsBy(action: Message): readonly number[] {
+  const isTombstone = partsIn([action], actionFields.nop).some((nop) => numberAt(nop, 1) === 1);
+  return isTombstone
+    ? [numberAt(action, actionFields.position) + 1]
+    : partsIn([action], actionFields.truncate).map((truncate) => numberAt(truncate, 1));
 }
 
 /** A message of Protocol Buffers, by field number. Those of the log have only whole numbers and bytes. */
