@@ -62,6 +62,8 @@ async function leaders(): Promise<readonly string[]> {
   return masters.filter((_, index) => metrics[index]?.['master/elected'] === 1);
 }
 
+const marathon = (active: boolean) => ({ frameworks: [{ name: 'marathon', active, connected: active }] });
+
 function startMaster(address: string): void {
   hosts.start(address, 'mesos-master', { MESOS_QUORUM: '2', MESOS_WORK_DIR: `/${workDir}` });
 }
@@ -109,7 +111,6 @@ test('three masters recover their logs, and one that lost its disk; an agent kee
     true,
   );
 
-  const marathon = (active: boolean) => ({ frameworks: [{ name: 'marathon', active, connected: active }] });
   expect(await json(`${leader}:5050`, 'state-summary')).toMatchObject(marathon(false));
   hosts.start(leader, 'marathon');
   await eventually(() => json(`${leader}:5050`, 'state-summary'), marathon(true));

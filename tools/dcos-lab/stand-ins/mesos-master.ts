@@ -198,7 +198,7 @@ function append(name: LogName, value: string): Promise<unknown> {
   const note = (message: string): void => {
     if (name === 'registrar') say(`${new Date().toISOString()} registrar.cpp:1] ${message}`);
   };
-  writing[name] = writing[name].then(async () => {
+  const write = async (): Promise<void> => {
     note('Applied 1 operations in 0ns; attempting to update the registry');
     await within(`Failed to update ${name}: Failed to perform store`, async () => {
       if (!log.recovered()) return false;
@@ -207,7 +207,8 @@ function append(name: LogName, value: string): Promise<unknown> {
       return kind === 'written' || leadAndAppend(log, value);
     });
     note('Successfully updated the registry in 1ms');
-  });
+  };
+  writing[name] = writing[name].then(write);
   return writing[name];
 }
 
