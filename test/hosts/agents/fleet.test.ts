@@ -90,6 +90,7 @@ describe.skipIf(process.getuid?.() !== 0)('a fleet of agents', { timeout: 300_00
     expect(later, later.output).toMatchObject({ status: 0, left: [] });
     expect(fleet.agents.map(fleet.upgrades)).toEqual([1, 1, 1, 1, 1, 1, 1, 1]);
     // An agent that is finished can leave the cluster.
+    fleet.register(fleet.agents.filter((one) => one !== dead));
     fleet.harm(dead, 'dead');
     expect(await agents('--check')).toMatchObject({ status: 0, left: [] });
   });
