@@ -4,6 +4,7 @@ import type { Address } from '../../../src/model/ensemble.js';
 import { onHost } from '../../dcos-lab/lab/lab-process.js';
 import { generatorName } from '../../dcos-lab/stand-ins/installer/bootstrap-files.js';
 import {
+  activeAgents,
   exhibitorSays,
   type FindMissing,
   hasRecoveredLogs,
@@ -11,7 +12,7 @@ import {
   zooKeeperLeaders,
   zooKeeperState,
 } from './ask-masters.js';
-import { bootstrapNode, dcosRelease, finalMasters, type Job, privateAgent, stayingMasters } from './jobs.js';
+import { bootstrapNode, dcosRelease, finalMasters, type Job, privateAgents, stayingMasters } from './jobs.js';
 import { logStep, type MasterUpgrade, type Outcome, runOn, type Workplace } from './workplace.js';
 
 const installMaster = `curl -fsSO http://${bootstrapNode}/dcos_install.sh && bash dcos_install.sh master`;
@@ -54,9 +55,11 @@ export async function doByRunbook(place: Workplace, job: Job): Promise<Outcome> 
   }
   for (const address of masters) await wait(address, () => notSettled(place, address, masters));
 
-  await runOn(place, privateAgent, 'docker ps');
-  await upgrade(privateAgent, 'slave');
-  await wait(privateAgent, () => failedChecks(place, privateAgent));
+  for (const agent of privateAgents) {
+    await runOn(place, agent, 'docker ps');
+    await upgrade(agent, 'slave');
+    await wait(agent, async () => (await failedChecks(place, agent)) ?? (await inactiveAgent(masters)));
+  }
   return { way: 'runbook', upgrades, waitsGivenUp };
 }
 
@@ -102,6 +105,11 @@ async function notSettled(
   if (distances.some((distance) => distance >= zxidTolerance)) return 'the zxids do not match';
   if (!(await hasRecoveredLogs(address))) return 'the logs of Mesos have not recovered';
   return failedChecks(place, address);
+}
+
+/** The runbook does not ask for this wait. Without it, both agents could be down at once, which a large cluster never sees. */
+async function inactiveAgent(masters: readonly Address[]): Promise<string | null> {
+  return (await activeAgents(masters)).length === privateAgents.length ? null : 'an agent is not active';
 }
 
 async function failedChecks({ labFolder }: Workplace, host: Address): Promise<string | null> {

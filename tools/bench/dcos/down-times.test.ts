@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { timeDown, timeWithoutLeader } from './down-times.js';
+import { longestTimeBetween, timeDown, timeWithoutLeader } from './down-times.js';
 
 const eachSecond = <Value>(...values: readonly Value[]) =>
   values.map((value, second) => ({ atMs: second * 1000, value }));
@@ -30,4 +30,13 @@ test('only the time in which no master leads counts', () => {
   const first = eachSecond(true, false, false, false, true, false);
   const second = eachSecond(false, false, false, true, true, false);
   expect(timeWithoutLeader([first, second], 5500)).toBe(2500);
+});
+
+test.each([
+  ['events arrive late and twice', [10, 18, 12, 12, 20], 6],
+  ['gaps before and after the job do not count', [0, 9, 13, 17, 21, 90], 4],
+  ['a gap that outlasts the job counts in full', [10, 15, 19, 50], 31],
+  ['without events, the whole job counts', [], 10],
+])('the longest time between events: %s', (_, eventsMs, longestMs) => {
+  expect(longestTimeBetween(eventsMs, 10, 20)).toBe(longestMs);
 });

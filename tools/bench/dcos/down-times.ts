@@ -49,3 +49,14 @@ export function timeWithoutLeader(masters: readonly (readonly Sample<boolean>[])
   }
   return totalMs;
 }
+
+/** The longest time between two events, in ms. A gap that reaches into the time from `fromMs` to `endMs` counts in full. */
+export function longestTimeBetween(eventsMs: readonly number[], fromMs: number, endMs: number): number {
+  const sorted = eventsMs.toSorted((a, b) => a - b);
+  const moments = [
+    sorted.findLast((atMs) => atMs <= fromMs) ?? fromMs,
+    ...sorted.filter((atMs) => fromMs < atMs && atMs < endMs),
+    sorted.find((atMs) => atMs >= endMs) ?? endMs,
+  ];
+  return Math.max(...moments.map((atMs, index) => atMs - (moments[index - 1] ?? atMs)));
+}

@@ -34,7 +34,8 @@ export interface Job {
 /** The version that the runbook was written for. */
 export const dcosRelease = '1.9.10';
 export const bootstrapNode = '172.31.16.198';
-export const privateAgent = '172.31.20.11';
+/** With only one agent, its own restart would be a time in which no task can start. */
+export const privateAgents: readonly Address[] = ['172.31.20.11', '172.31.20.12'];
 
 export const jobs: Readonly<Record<JobName, Job>> = {
   // The new addresses of `replace` and `recover` keep all server ids, as the three rules of the runbook demand.

@@ -7,11 +7,12 @@
 //   --by NAMES     runbook or succession
 //   --mesos NAMES  who leads Mesos at the start: some of outgoing,first,last
 //   --variant NAME open (default) or enterprise
+//   --rounds N     how often each way does each job, in turns; default 1
 //   --labs N       how many labs run at once; default 1
 //   --keep FOLDER  keep the logs, the samples and the run folder of each run in a new folder below FOLDER
 //   --check-ms N   a shorter interval of Exhibitor's checks, to try the benchmark. Do not publish such figures.
 
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import * as z from 'zod';
@@ -19,6 +20,7 @@ import { hostsLab, type HostsLab } from '../../../test/support/dcos-lab/hosts-la
 import { runInLab } from '../../dcos-lab/lab/lab-process.js';
 import { whyNoHosts } from '../../dcos-lab/lab/requirements.js';
 import { realMesos } from '../../dcos-lab/real-mesos/real-mesos.js';
+import { inTurns } from '../rounds.js';
 import {
   bootstrapNode,
   dcosRelease,
@@ -28,13 +30,13 @@ import {
   jobs,
   type MesosLeader,
   mesosLeaders,
-  privateAgent,
+  privateAgents,
   runningMasters,
   variants,
   type Way,
   ways,
 } from './jobs.js';
-import { tableHead } from './table.js';
+import { ratioLine, tableHead } from './table.js';
 
 const { values } = parseArgs({
   options: {
@@ -42,6 +44,7 @@ const { values } = parseArgs({
     by: { type: 'string', default: ways.join(',') },
     mesos: { type: 'string', default: mesosLeaders.join(',') },
     variant: { type: 'string', default: 'open' },
+    rounds: { type: 'string', default: '1' },
     labs: { type: 'string', default: '1' },
     keep: { type: 'string' },
     'check-ms': { type: 'string', default: '30000' },
@@ -54,6 +57,7 @@ const parsed = z
     by: z.array(z.enum(ways)),
     mesos: z.array(z.enum(mesosLeaders)),
     variant: z.enum(variants),
+    rounds: positive,
     labs: positive,
     'check-ms': positive,
   })
@@ -64,17 +68,29 @@ const parsed = z
     mesos: values.mesos.split(','),
   });
 if (!parsed.success) refuse(z.prettifyError(parsed.error));
-const { job: chosenJobs, by: chosenWays, mesos, variant, labs, 'check-ms': checkMs } = parsed.data;
+const { job: chosenJobs, by: chosenWays, mesos, variant, rounds, labs, 'check-ms': checkMs } = parsed.data;
 const lacking = whyNoHosts();
 if (lacking !== null) refuse(`No lab: ${lacking.reason}.\n  ${lacking.remedy}`);
 const built = await realMesos();
 if (built.kind === 'missing') refuse(`No lab: ${built.what}.\n  ${built.remedy}`);
 
-const waiting = chosenJobs.flatMap((name) =>
+interface Run {
+  readonly name: JobName;
+  readonly way: Way;
+  readonly leader: MesosLeader;
+}
+
+const comparisons = chosenJobs.flatMap((name) =>
   mesos
     .filter((leader) => leader in jobs[name].mesosLeaders)
-    .flatMap((leader) => chosenWays.map((way) => ({ name, way, leader }))),
+    .map((leader) => ({
+      name,
+      leader,
+      runs: inTurns(chosenWays, rounds).map((way): Run => ({ name, way, leader })),
+    })),
 );
+const waiting = comparisons.flatMap(({ runs }) => runs);
+const taskGapsMs = new Map<Run, number>();
 // The signal also ends the running measurements. This process stays, to take their labs down.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => waiting.splice(0));
 
@@ -82,6 +98,12 @@ process.stdout.write(
   `DC/OS ${dcosRelease} ${variant}, real Mesos, profile coreos, Exhibitor checks every ${checkMs / 1000} s\n\n${tableHead}`,
 );
 await Promise.all(Array.from({ length: labs }, measureWaitingRuns));
+if (ways.every((way) => chosenWays.includes(way)))
+  for (const { name, leader, runs } of comparisons) {
+    const gapsMs = (way: Way): readonly (number | null)[] =>
+      runs.filter((run) => run.way === way).map((run) => taskGapsMs.get(run) ?? null);
+    process.stdout.write(ratioLine(name, leader, gapsMs));
+  }
 
 function refuse(reason: string): never {
   process.stderr.write(`${reason}\n`);
@@ -92,7 +114,7 @@ function refuse(reason: string): never {
 async function measureWaitingRuns(): Promise<void> {
   for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
     try {
-      await measureOnNewLab(next.name, next.way, next.leader);
+      taskGapsMs.set(next, await measureOnNewLab(next));
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       process.stderr.write(`${next.name} by ${next.way} failed: ${reason}\n`);
@@ -101,7 +123,8 @@ async function measureWaitingRuns(): Promise<void> {
   }
 }
 
-async function measureOnNewLab(name: JobName, way: Way, mesosLeader: MesosLeader): Promise<void> {
+/** Prints the row of the run, and returns its longest time without a new task, in ms. */
+async function measureOnNewLab({ name, way, leader: mesosLeader }: Run): Promise<number> {
   const job = jobs[name];
   const lab = await hostsLab(labFileFor(job));
   try {
@@ -121,6 +144,8 @@ async function measureOnNewLab(name: JobName, way: Way, mesosLeader: MesosLeader
     ]);
     if (values.keep !== undefined) await saveLogs(lab, job, recordFolder);
     if (status !== 0) throw new Error(`the measurement ended with exit status ${status ?? 'none'}`);
+    const figures: unknown = JSON.parse(readFileSync(join(recordFolder, 'figures.json'), 'utf8'));
+    return z.object({ longestTaskGapMs: z.number() }).parse(figures).longestTaskGapMs;
   } finally {
     await lab.end();
   }
@@ -136,7 +161,7 @@ function labFileFor({ masters, change }: Job): object {
     bootstrap: bootstrapNode,
     masters,
     spares: change.added,
-    agents: { private: [privateAgent] },
+    agents: { private: privateAgents },
     dns: { names: ['masters.bench.example'] },
     timing: { exhibitorCheckMs: checkMs },
   };
@@ -148,7 +173,8 @@ async function saveLogs(lab: HostsLab, job: Job, folder: string): Promise<void> 
     'zookeeper.log': 'cat /var/lib/dcos/exhibitor/zookeeper/zookeeper.out',
   };
   const agentLog = 'journalctl -q --no-pager -o short-precise -u dcos-mesos-slave';
-  writeFileSync(join(folder, 'agent.journal.log'), await lab.on(privateAgent, agentLog).catch(String));
+  for (const agent of privateAgents)
+    writeFileSync(join(folder, `${agent}.journal.log`), await lab.on(agent, agentLog).catch(String));
   for (const master of runningMasters(job))
     for (const [name, command] of Object.entries(commands))
       writeFileSync(join(folder, `${master}.${name}`), await lab.on(master, command).catch(String));

@@ -7,11 +7,12 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { doByRunbook } from './by-runbook.js';
 import { planBySuccession } from './by-succession.js';
-import { timeDown, timeWithoutLeader } from './down-times.js';
+import { longestTimeBetween, timeDown, timeWithoutLeader } from './down-times.js';
 import { finalMasters, jobNames, jobs, mesosLeaders, runningMasters, variants, ways } from './jobs.js';
 import { countLostRoles, startRegistryWriter } from './registry-writer.js';
 import { demandServing, reachStartingState } from './starting-state.js';
 import { type JobFigures, tableRow } from './table.js';
+import { startTasks } from './task-starter.js';
 import { watchMasters } from './watch-masters.js';
 import { logStep } from './workplace.js';
 import { countLost, startWriters } from './writers.js';
@@ -35,6 +36,7 @@ const save = (file: string, value: object): void =>
 await reachStartingState(place, job, z.string().parse(job.mesosLeaders[mesosLeader]));
 const work = way === 'runbook' ? () => doByRunbook(place, job) : await planBySuccession(place, job);
 
+const taskStarter = await startTasks(place);
 // A client that tries a host without power waits for seconds. That gap would say nothing about the job.
 const running = runningMasters(job);
 const registryWriter = startRegistryWriter(running);
@@ -45,12 +47,13 @@ const startMs = Date.now();
 const outcome = await work();
 const endMs = Date.now();
 logStep(place, 'the measurement ends');
-const [written, histories, registry] = await Promise.all([
+const [written, histories, registry, taskStartsMs] = await Promise.all([
   writers.stop(),
   watch.stop(),
   registryWriter.stop(),
+  taskStarter.stop(),
 ]);
-save('samples.json', { startMs, endMs, gaps: written.gaps, histories });
+save('samples.json', { startMs, endMs, gaps: written.gaps, histories, taskStartsMs });
 
 await demandServing(finalMasters(job));
 const figures: JobFigures = {
@@ -62,6 +65,7 @@ const figures: JobFigures = {
     histories.map(({ leadsMesos }) => leadsMesos),
     endMs,
   ),
+  longestTaskGapMs: longestTimeBetween(taskStartsMs, startMs, endMs),
   registry: {
     acknowledged: registry.roles.length,
     lost: await countLostRoles(registry, finalMasters(job)),

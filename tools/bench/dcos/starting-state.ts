@@ -13,7 +13,7 @@ import {
   zooKeeperLeaders,
   zooKeeperState,
 } from './ask-masters.js';
-import { type Job, stayingMasters } from './jobs.js';
+import { type Job, privateAgents, stayingMasters } from './jobs.js';
 import { logStep, runOn, type Workplace } from './workplace.js';
 
 const limitMs = 5 * 60_000;
@@ -39,7 +39,9 @@ export async function reachStartingState(place: Workplace, job: Job, mesosLeader
   await demand(async () => ((await leadsMesos(mesosLeader)) ? null : `${mesosLeader} does not lead Mesos`));
   await demand(() => notHealthy(job.change.kind === 'recover' ? stayingMasters(job) : job.masters));
   await demand(async () =>
-    (await activeAgents([mesosLeader])).length > 0 ? null : 'the agent has not registered',
+    (await activeAgents([mesosLeader])).length === privateAgents.length
+      ? null
+      : 'an agent has not registered',
   );
 }
 
@@ -96,7 +98,8 @@ async function notHealthy(masters: readonly Address[]): Promise<string | null> {
   return (await Promise.all(masters.map(leadsMesos))).includes(true) ? null : 'no Mesos master leads';
 }
 
-async function demand(findMissing: FindMissing): Promise<void> {
+/** Waits until nothing is missing. Throws after five minutes. */
+export async function demand(findMissing: FindMissing): Promise<void> {
   const missing = await waitUntilComplete(findMissing, limitMs);
   if (missing !== null) throw new Error(`after ${limitMs / 1000} s, ${missing}`);
 }

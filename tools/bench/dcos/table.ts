@@ -2,9 +2,9 @@
 
 import { duration } from '../../../src/model/duration.js';
 import type { DownTime } from './down-times.js';
-import type { JobName, MesosLeader } from './jobs.js';
+import { type JobName, type MesosLeader, type Way, ways } from './jobs.js';
 import type { Outcome } from './workplace.js';
-import { median } from '../rounds.js';
+import { median, ratioWithRange } from '../rounds.js';
 
 /** The measurements of one run. */
 export interface JobFigures {
@@ -13,6 +13,8 @@ export interface JobFigures {
   readonly longestGapMs: number;
   readonly withoutWritesMs: number;
   readonly withoutMesosMs: number;
+  /** The longest time in which no new task started. */
+  readonly longestTaskGapMs: number;
   readonly registry: { readonly acknowledged: number; readonly lost: number; readonly longestGapMs: number };
   /** How long ZooKeeper was down in each upgrade of a master. */
   readonly downTimes: readonly DownTime[];
@@ -28,6 +30,7 @@ const columns = [
   'longest gap',
   'without writes',
   'without a Mesos leader',
+  'longest without a new task',
   'registry writes lost',
   'ZooKeeper down',
   'until it serves',
@@ -55,6 +58,7 @@ export function tableRow(
     duration(figures.longestGapMs),
     duration(figures.withoutWritesMs) + notes.withoutWrites,
     duration(figures.withoutMesosMs) + notes.withoutMesos,
+    duration(figures.longestTaskGapMs),
     `${registry.lost} of ${registry.acknowledged}`,
     medianAndMaximum(downTimes.map(({ closedMs }) => closedMs)),
     medianAndMaximum(downTimes.map(({ notServingMs }) => notServingMs)),
@@ -84,4 +88,18 @@ function notesOf(outcome: Outcome): Readonly<Record<'withoutWrites' | 'withoutMe
 
 function planned(ms: number | undefined): string {
   return ms === undefined ? '' : ` (plan: ${duration(ms)})`;
+}
+
+/** The line below the table for one job. `gapsMs`: the longest time without a new task in each round; null if the run failed. */
+export function ratioLine(
+  job: JobName,
+  mesosLeader: MesosLeader,
+  gapsMs: (way: Way) => readonly (number | null)[],
+): string {
+  const isComplete = ways.every((way) => !gapsMs(way).includes(null));
+  const measured = (way: Way): readonly number[] => gapsMs(way).filter((ms) => ms !== null);
+  const ratio = isComplete
+    ? ratioWithRange(measured('succession'), measured('runbook'))
+    : 'unknown, because a run has not finished';
+  return `\n${job}, Mesos leader ${mesosLeader}: longest time without a new task, succession / runbook: ${ratio}\n`;
 }
