@@ -6,6 +6,7 @@ import { mkdir, open, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { Address } from '../../../src/model/ensemble.js';
 import { invariant } from '../../../src/model/invariant.js';
+import { quote } from '../../../src/remote/quote.js';
 import { firstLine } from '../../../src/lab/processes/first-line.js';
 import { type OrderResult, orderResult } from '../../../src/lab/processes/daemon-client.js';
 import { clusterYaml, namesHook } from './cluster-yaml.js';
@@ -89,7 +90,10 @@ export async function startHosts(options: HostsOptions, signal: AbortSignal): Pr
   };
   await mkdir(directory, { recursive: true, mode: 0o700 });
   if (!(await claim(directory, plan)))
-    return refused(`${directory} holds a lab already`, 'end it first: dcos-lab down');
+    return refused(
+      `${directory} holds a lab already`,
+      `end it first: npm run dcos-lab -- --lab ${quote(directory)} down`,
+    );
   const limit = await makeInotifyRoom();
   if (limit !== null) onProgress(`fs.inotify.max_user_instances was ${limit}, too few for many hosts`, null);
   const trouble = await timed(onProgress, 'machines', () => bootAll(directory, plan, file));
