@@ -15,7 +15,7 @@ const words: Readonly<Record<Shortcut, { readonly short: string; readonly full: 
   'early-start-at-new-size': earlyStart,
   'leader-node': {
     short: 'delete a stopped Mesos leader’s znode',
-    full: 'When a step stops the leading Mesos master and its process has ended, the run deletes its znode in /mesos/log_replicas, and its znode /mesos/json.info_N as soon as a quorum of replicas can vote. Another master then leads at once, and not after 10 s. If that master also leads ZooKeeper, the run first restarts only its Mesos.',
+    full: 'When a step stops the leading Mesos master and its process has ended, the run deletes its znode in /mesos/log_replicas, and its znode /mesos/json.info_N as soon as a quorum of replicas can vote. Another master then leads at once, and not after 10 s. Before the stop, the run deletes the znodes of ended Mesos masters that would be elected next. If the leading master also leads ZooKeeper, the run first restarts only its Mesos.',
   },
   'unreachable-route': {
     short: 'set a route for the lost master',

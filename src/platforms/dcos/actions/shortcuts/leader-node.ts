@@ -4,7 +4,7 @@
 // The next leader asks its replicas only once (`mesosRole`). So the znode of the stopped replica goes first, and the leader's
 // znode only when a quorum can vote. If the session ends before that, the next leader waits for a replica to return.
 
-import { leaderNode } from '../../../../clients/mesos-election.js';
+import { type Candidate, candidateNodes } from '../../../../clients/mesos-election.js';
 import { replicaNodes } from '../../../../clients/mesos.js';
 import { deleteNode } from '../../../../clients/zookeeper/client.js';
 import { type Connection, withConnection } from '../../../../clients/zookeeper/connection.js';
@@ -27,6 +27,8 @@ const awaitEnd = shellFile(new URL('../../shell/shortcuts/await-mesos-end.sh', i
 ]);
 
 const requestLimitMs = 3000;
+/** A master usually leads within a second. The wait is short, because the gate has already passed. */
+const takeOverLimitMs = 3000;
 const waits = "the next Mesos master leads when the stopped one's session ends, as usual";
 
 /**
@@ -39,20 +41,21 @@ export async function watchLeaderNode(
   { serving: { before, after }, quorum, elects }: StepShortcuts,
 ): Promise<() => Promise<Evidence>> {
   const nodes = await through(ports, before[0] ?? host, (connection) =>
-    Promise.all([leaderNode(connection), replicaNodes(connection)]),
+    Promise.all([candidateNodes(connection), replicaNodes(connection)]),
   ).catch((error: unknown) => reasonOf(error));
   if (typeof nodes === 'string') return () => Promise.resolve([`${waits}: ${nodes}`]);
-  const [leader, replicas] = nodes;
+  const [[leader, ...standbys], replicas] = nodes;
   if (leader?.address !== host) return () => Promise.resolve([]);
   const canVote = async (masters: readonly Address[]): Promise<boolean> =>
     (await votersAmong(ports, masters)).length >= quorum;
   const others = before.filter((master) => master !== host);
   const keepsQuorum = canVote(others);
   const own = replicas.filter(({ address }) => address === host).map(({ path }) => path);
+  const cleared = await deleteEndedStandbys(ports, before, standbys);
   // A `restart` can leave Mesos running.
-  if (elects && ['stop', 'switch-list'].includes(kind) && (await keepsQuorum)) {
+  if (elects && ['stop', 'retire', 'switch-list'].includes(kind) && (await keepsQuorum)) {
     const evidence = await handOver(ports, host, others, [...own, leader.path]);
-    return () => Promise.resolve(evidence);
+    return () => Promise.resolve([...cleared, ...evidence]);
   }
   let isOver = false;
   const deleting = (async (): Promise<Evidence> => {
@@ -73,10 +76,32 @@ export async function watchLeaderNode(
         : `${waits}: fewer than ${quorum} replicas can vote`,
     ];
   })();
-  return () => {
+  return async () => {
     isOver = true;
-    return deleting;
+    return [...cleared, ...(await deleting)];
   };
+}
+
+/**
+ * Deletes the nodes of ended processes that would be elected next. Example: a step restarts zk1, and 3 s later the next one stops
+ * the leader zk2. The former process of zk1 would then win, and nobody would lead until its session ends.
+ *
+ * The leader still runs, so a mistake is harmless: a standby that loses its node makes a new one (`Master::lostCandidacy`).
+ */
+async function deleteEndedStandbys(
+  ports: ShortcutPorts,
+  members: readonly Address[],
+  standbys: readonly Candidate[],
+): Promise<Evidence> {
+  const evidence: string[] = [];
+  for (const [index, { address, path }] of standbys.entries()) {
+    const hasEnded =
+      standbys.slice(index + 1).some((later) => later.address === address) ||
+      (await ports.mesos.read(address, members, requestLimitMs, ports.signal)).kind === 'refused';
+    if (!hasEnded) break;
+    evidence.push(await deleteThrough(ports, members, path, `a former Mesos process on ${address}`));
+  }
+  return evidence;
 }
 
 /** While ZooKeeper elects, no Mesos master can take over, but a leader goes on working. So the next one leads before that. */
@@ -88,9 +113,16 @@ async function handOver(
 ): Promise<Evidence> {
   const obstacle = await restartMesosMaster(ports, host);
   if (obstacle !== null) return [`${waits}: ${obstacle}`];
+  const deleted = await deleteInTurn(ports, others, paths);
+  const anotherLeads = async (): Promise<boolean> =>
+    (await Promise.all(others.map((master) => ports.mesos.state(master, others, ports.signal)))).includes(
+      'leads',
+    );
+  const hasTakenOver = await becomesTrue(anotherLeads, takeOverLimitMs, ports.signal);
   return [
     'restarted the leading Mesos master before the election of ZooKeeper',
-    ...(await deleteInTurn(ports, others, paths)),
+    ...deleted,
+    ...(hasTakenOver ? [] : ['no other Mesos master was seen to lead before the step began']),
   ];
 }
 
@@ -148,6 +180,7 @@ async function deleteThrough(
   ports: ShortcutPorts,
   members: readonly Address[],
   path: string,
+  owner = 'the leading Mesos master',
 ): Promise<string> {
   const stays = `the znode ${path} stays until its session ends, as usual`;
   let result = `${stays}: no member is known that serves`;
@@ -155,7 +188,7 @@ async function deleteThrough(
     for (const member of members) {
       try {
         await through(ports, member, (connection) => deleteNode(connection, path));
-        result = `the leading Mesos master has ended, so its znode ${path} was deleted`;
+        result = `${owner} has ended, so its znode ${path} was deleted`;
         return true;
       } catch (error) {
         const isGone = hasCode(error, 'NONODE');
