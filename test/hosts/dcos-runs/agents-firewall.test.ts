@@ -34,7 +34,6 @@ describe.skipIf(whyNoHosts() !== null)('three masters with real Mesos and tasks'
 
   async function reportOf(status: number, ...command: readonly string[]) {
     const end = await lab.cli(...command, '--output', 'json');
-    console.log(end.err);
     expect(end.status, end.err).toBe(status);
     return reportSchema.parse(JSON.parse(end.out));
   }
@@ -46,7 +45,6 @@ describe.skipIf(whyNoHosts() !== null)('three masters with real Mesos and tasks'
     await lab.on(added, firewall('drop'));
     const end = await lab.cli(...replace);
     await lab.on(added, noFirewall);
-    console.log(end.err);
     expect(end.status, end.err).toBe(5);
     expect(end.err.replaceAll(/\s+/g, ' ')).toContain(`${agents[0]} can't reach port 2181, 5050 of ${added}`);
   });
@@ -78,12 +76,11 @@ describe.skipIf(whyNoHosts() !== null)('three masters with real Mesos and tasks'
     const masters = [...staying, added];
     await keepingTasks(lab, agents, async () => {
       const command = lab.begin('apply', '--restart', '--yes', '--output', 'json');
-      await command.tells(/preflight done/);
+      await command.tells('stage-started');
       const roles = await Promise.all(masters.map(leads));
       const standbys = masters.filter((_, index) => !roles[index]);
       for (const master of standbys) await lab.on(master, firewall('drop').replace('2181, ', ''));
       const end = await command.end;
-      console.log(end.err);
       expect(end.status, end.err).toBe(4);
       const { failure } = reportSchema.parse(JSON.parse(end.out));
       expect(failure?.message).toMatch(/^0 of 2 agents.* [5-8] min.* are left/);
