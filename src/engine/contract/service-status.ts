@@ -43,6 +43,8 @@ export const serviceStatusSchema = z.object({
             host: address.nullable(),
             seen: z.string(),
             remedy: z.string(),
+            /** Set if a lasting limit prevents the check. The verdict can then be `healthy`. */
+            lasting: z.literal(true).optional(),
           }),
         )
         .readonly(),

@@ -26,6 +26,7 @@ export function dependentReasons(
   const name = status.services?.dependent?.service.toLowerCase() ?? '';
   const silent = (status.services?.members ?? []).filter(({ states }) => states[name] === null);
   return ownFindings(status)
+    .filter(({ lasting }) => lasting !== true)
     .filter((finding) => finding.effect === effect && silent.every(({ address }) => address !== finding.host))
     .map(({ host, seen }) => (host === null ? seen : `${seen} on ${host}`));
 }

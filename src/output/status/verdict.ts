@@ -26,6 +26,7 @@ export function judgeStatus(status: ClusterStatus): JudgedStatus {
   if (doubts.length > 0) return { verdict: 'unknown', reasons: doubts };
   if (status.failureTolerance < 1) return { verdict: 'at-risk', reasons: ['the quorum can spare no member'] };
   const hasLimits =
+    status.services?.dependent?.findings.some(({ lasting }) => lasting) === true ||
     status.members.some(({ monitored }) => monitored === false) ||
     status.checks?.findings.some(({ effect }) => effect === 'unchecked') === true;
   return {

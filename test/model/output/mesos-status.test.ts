@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseBody, type RequestJson } from '../../../src/clients/http.js';
 import { findMesosLeader } from '../../../src/clients/mesos-inventory.js';
-import { queryMesosMaster } from '../../../src/clients/mesos.js';
+import { queryMesosMaster, type UnseenWrite } from '../../../src/clients/mesos.js';
 import { withServices, statusDocument } from '../../../src/output/status/status.js';
 import { judgeStatus, isWorking } from '../../../src/output/status/verdict.js';
 import { documentText } from '../../../src/output/text/document-text.js';
@@ -30,10 +30,14 @@ function asking(states: readonly State[]) {
   return { ask, timeoutMs: 1000, signal: new AbortController().signal };
 }
 
-async function statusWith(states: readonly State[]) {
+async function statusWith(states: readonly State[], unseenWrite?: UnseenWrite) {
   const version = { overlayRecovered: 'overlay/log/recovered' };
   const answers = await Promise.all(
-    masters.map(async (host) => [host, await queryMesosMaster(host, version, asking(states))] as const),
+    masters.map(async (host) => {
+      const answer = await queryMesosMaster(host, version, asking(states));
+      const isUnseen = unseenWrite !== undefined && answer.kind === 'answered' && answer.value.elected;
+      return [host, isUnseen ? { ...answer, value: { ...answer.value, unseenWrite } } : answer] as const;
+    }),
   );
   return withServices(sampleStatus(), {
     members: answers.map(([address, answer]) => ({
@@ -75,6 +79,16 @@ test.each<[string, State[], string, number, RegExp]>([
   const status = await statusWith(states);
   expect([judgeStatus(status).verdict, status.failureTolerance]).toEqual([verdict, tolerance]);
   expect(documentText(statusDocument(status), plainPalette).replaceAll(/\s+/g, ' ')).toMatch(words);
+  expect(isWorking(status)).toBe(true);
+});
+
+test.each([
+  ['unread', 'unknown', /not read/],
+  ['unavailable', 'healthy', /some checks can't be made/],
+] as const)('a journal of the leader that is %s: %s', async (kind, verdict, reason) => {
+  const status = await statusWith([leads, votes, votes], { kind, reason: 'the reason' });
+  expect(judgeStatus(status)).toEqual({ verdict, reasons: [expect.stringMatching(reason)] });
+  expect(documentText(statusDocument(status), plainPalette)).toContain('journalctl');
   expect(isWorking(status)).toBe(true);
 });
 

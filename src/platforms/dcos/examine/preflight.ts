@@ -55,8 +55,9 @@ export function preflightTask(
       const preflight = preflightOf(hosts, plan, context, access, restarts);
       const chosen = checks.filter((check) => plan.halfDone === undefined || !needingOneList.includes(check));
       const { problems, notes, outputs } = await runChecks(chosen, preflight);
-      const { kind, faults } = readinessOf(problems);
-      if (kind === 'ready') return { kind: 'done', evidence: notes, outputs };
+      const { kind, faults, hints } = readinessOf(problems);
+      const unchecked = hints.map(({ host, seen }) => `${host}: ${seen}`);
+      if (kind === 'ready') return { kind: 'done', evidence: [...notes, ...unchecked], outputs };
       const expected = 'every master, agent and new member is as the plan assumes';
       return { kind: 'refused', failure: notReady(faults, expected) };
     }),

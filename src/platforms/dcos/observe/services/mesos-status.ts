@@ -70,10 +70,15 @@ function surplusFindings(answers: MesosAnswers): readonly MesosFinding[] {
   return most > answers.size ? [{ effect: 'risk', host: null, seen, remedy: replicaRemedy }] : [];
 }
 
+/** In a busy cluster, the last write is usually `older`. Nobody can change that, so it is no finding. */
 function journalFindings({ unchecked }: MesosHealth): readonly MesosFinding[] {
-  return unchecked.flatMap(({ kind, ...finding }) =>
-    kind === 'unread' ? [{ effect: 'unchecked', ...finding }] : [],
-  );
+  return unchecked
+    .filter(({ kind }) => kind !== 'older')
+    .map(({ kind, ...finding }) => ({
+      effect: 'unchecked',
+      ...finding,
+      ...(kind === 'unavailable' && { lasting: true }),
+    }));
 }
 
 function findingOfMaster(fault: MesosFault): MesosFinding {
