@@ -78,6 +78,13 @@ test.each([2, '1%', '2.5%'])('the budget %s is that of a run', (budget) => {
   expect(type('active_again', budget)).toMatch(/^STOP: \d of 199 agents/);
 });
 
+test('no budget allows the loss of all agents, but a cluster can have none', () => {
+  type('note_active');
+  answer('slaves', agents(0));
+  expect(type('active_again', 5)).toMatch(/^STOP: 3 of 3 agents/);
+  expect(type('note_active && active_again', 5)).toMatch(/OK$/);
+});
+
 test('a missing framework stops the checklist until the operator accepts that', () => {
   type('note_active');
   answer('state-summary', { frameworks: [{ id: 'F2', active: true }] });

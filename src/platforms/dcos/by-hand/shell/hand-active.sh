@@ -35,7 +35,7 @@ note_active() (
   echo OK
 )
 
-# missing_of KIND: reads the lines of active_now. Prints nothing within the budget, which it rounds as `countOf`.
+# missing_of KIND: reads the lines of active_now. Prints nothing within the budget: see `isWithinBudget`.
 missing_of() {
   awk -v kind="$1" -v budget="$BUDGET" '
     $1 != kind { next }
@@ -44,6 +44,7 @@ missing_of() {
     active[$2] == 0 && ++count <= 5 { names = names " " (kind == "agents" ? $4 : $2) }
     END {
       allowed = budget ~ /%/ ? int(int(budget * 10000 + 0.5) * total / 1000000) : budget + 0
+      if (total > 0 && allowed >= total) allowed = total - 1
       if (count > allowed) print count " of " total " " kind " are not active again:" names (count > 5 ? " and more" : "")
     }' - noted=1 ~/mesos-active.txt
 }
