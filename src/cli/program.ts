@@ -31,7 +31,7 @@ const summaries = {
   watch: 'Show a run or a plan in the browser',
   runs: 'List runs, or abandon one',
   show: 'Show the report of a run',
-  explain: 'List the codes of failures and checks, or explain one',
+  explain: 'Explain a line of a log, a whole log, or a failure code',
   agents: 'Give DC/OS agents the configuration of their masters',
   audit: 'Find hard-coded addresses of DC/OS masters',
   lab: 'Run ZooKeeper servers for tests on this machine',
@@ -178,7 +178,8 @@ function refuseControlCharacters(command: Command): void {
       value,
     ]);
   const args = command.registeredArguments
-    .filter((argument) => !argument.variadic)
+    // People paste lines of a log after `help`, with tabs and colours.
+    .filter((argument) => !argument.variadic && command.name() !== 'help')
     .map((argument, index) => [`<${argument.name()}>`, command.args[index]]);
   for (const [name, value] of [...options, ...args])
     for (const text of [value].flat())

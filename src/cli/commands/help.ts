@@ -1,13 +1,18 @@
 import type { Command } from 'commander';
 import { visible } from '../../model/visible.js';
+import { explainPasted } from '../../operations/explain-log.js';
 import { badInput } from '../../operations/problem.js';
 import { didYouMean } from '../../operations/suggestions.js';
+import { logDocument } from '../../output/status/log-explanation.js';
+import { documentText } from '../../output/text/document-text.js';
 import { textColumns, wrapped } from '../../output/text/wrapped.js';
 import { searchSections, sectionsNamed } from '../manual/find-sections.js';
 import { type PageLayout, pageText } from '../manual/page-text.js';
 import { linkTarget, readSections, readTopics, type Topic, topicCommand } from '../manual/pages.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import type { Program } from '../terminal/terminal.js';
+
+const explainHint = "For a log:   succession explain 'A LINE OF THE LOG'";
 
 type Window = Omit<PageLayout, 'targetOf'>;
 
@@ -21,14 +26,14 @@ export function helpCommand(program: Program): Command {
     .example('Read a page', 'succession help something-is-broken | less')
     .example('Read one section', 'succession help install update')
     .example('Search', 'succession help split brain')
-    .action((_topic: unknown, _words: unknown, _options: object, command: Command) => {
+    .action(async (_topic: unknown, _words: unknown, _options: object, command: Command) => {
       const root = command.parent ?? command;
       const { terminal, resultPalette: palette } = program.context(command);
       // Also for a pipe, which mostly leads to a pager in this window.
       const window = { palette, columns: Math.min(textColumns, terminal.size().columns) };
       const words = command.args.filter((word) => word !== '--details');
       const asked = commandNamed(root, words);
-      if (asked === undefined) return terminal.out(manualText(words, root, window), 'person');
+      if (asked === undefined) return terminal.out(await manualText(words, root, window), 'person');
       if (command.args.includes('--details')) asked.setOptionValue('details', true);
       asked.outputHelp();
       return terminal.out(
@@ -45,7 +50,7 @@ function commandNamed(parent: Command, [word, ...rest]: readonly string[]): Comm
   return child && commandNamed(child, rest);
 }
 
-function manualText(words: readonly string[], root: Command, window: Window): string {
+async function manualText(words: readonly string[], root: Command, window: Window): Promise<string> {
   const topics = readTopics();
   const [first = '', ...rest] = words;
   // The files of earlier releases name a page by its path, such as docs/how-to/kubernetes.md#remove-weights.
@@ -59,11 +64,27 @@ function manualText(words: readonly string[], root: Command, window: Window): st
   const sections = heading.length === 0 ? page : sectionsNamed(page, heading);
   if (topic !== undefined && sections.length > 0)
     return pageText(sections, { ...window, targetOf: (href) => linkTarget(topics, topic, href) });
-  const found = search([name, ...heading]);
-  if (found.length > 0) return `${resultsText(found, 12)}In trouble: succession help something-is-broken\n`;
+  const text = words.join(' ');
+  // Any other text was pasted from a log, and can contain a secret.
+  const isTyped = /^[\p{L}\d ?'.#/_-]{0,80}$/u.test(text);
+  const found = text.length > 1000 ? [] : search([name, ...heading]);
+  const log = await explainPasted(text);
+  const pages = log.causes
+    .flatMap(({ commands }) => commands.map(({ command }) => command))
+    .filter((command) => command.startsWith('succession help '));
+  if (log.causes.length > 0)
+    return [
+      ...(isTyped && found.length > 0 ? [resultsText([...new Set([...pages, ...found])], 3)] : []),
+      documentText(logDocument(log), window.palette, window.columns),
+    ].join('\n');
+  if (found.length > 0)
+    return `${resultsText(found, 12)}${explainHint}\nIn trouble:  succession help something-is-broken\n`;
   const names = [...root.commands.map((one) => one.name()), ...topics.map((one) => one.name)];
   throw badInput(
-    `The manual has nothing about '${visible(words.join(' '))}'.${didYouMean(name, names)}`,
+    isTyped
+      ? `The manual has nothing about '${visible(text)}'.${didYouMean(name, names)}`
+      : 'The manual has nothing about this text, and it is no known message of a log.',
+    '  For a whole log: succession explain - < zookeeper.log',
     '  `succession help` lists commands and pages. In trouble, read `succession help something-is-broken`.',
   );
 }
@@ -99,6 +120,7 @@ function topicsText(topics: readonly Topic[], { palette, columns }: Window): str
     '',
     'Read a page: succession help TOPIC | less',
     'Search:      succession help WORDS',
+    explainHint,
     'In trouble:  succession help something-is-broken',
     '',
   ].join('\n');

@@ -12,6 +12,7 @@ import { savedBackupSchema } from '../../output/recovery/backup-document.js';
 import { reportSchema } from '../../output/report/report.js';
 import { agentsReportSchema } from '../../output/status/agents.js';
 import { explanationSchema, explanationsSchema } from '../../output/status/failure-pages.js';
+import { logExplanationSchema } from '../../output/status/log-explanation.js';
 import { statusSchema } from '../../output/status/status-schema.js';
 import { planSchema } from '../../planner/plan.js';
 import { verificationSchema } from '../../planner/verify/verification.js';
@@ -35,6 +36,7 @@ const documentSchemas: Readonly<Record<string, z.ZodType>> = {
   notification: notificationSchema,
   explanation: explanationSchema,
   explanations: explanationsSchema,
+  'log-explanation': logExplanationSchema,
   'journal-record': journalRecordSchema,
   live: liveReadingSchema,
   run: runSchema,

@@ -2,6 +2,7 @@
 
 import '../../../../../src/platforms/registry.js';
 import { ProblemError } from '../../../../../src/operations/problem.js';
+import { explainPasted } from '../../../../../src/operations/explain-log.js';
 import { planIn } from '../../../../../src/operations/planning/plan-file.js';
 import { parseBlock } from '../../../../../src/model/address-sets/address-block.js';
 import {
@@ -206,6 +207,19 @@ export const operatorParsers: readonly Parser[] = [
       foundCluster(text, 'file', []);
       return withMasterList(text, 'file', ['10.0.0.1'], ['10.0.0.2']);
     },
+    longest,
+  },
+  {
+    name: 'a pasted log',
+    files: ['operations/explain-log', 'servers/examine/log-entries'],
+    seeds: [
+      linesOf(
+        '2024-05-01 03:00:00,123 - WARN Cannot open channel to 2',
+        'java.net.SocketTimeoutException: Read timed out',
+        '\tat org.apache.zookeeper.Learner.run(Learner.java:1)',
+      ),
+    ],
+    parse: async (text) => (await explainPasted(text)).causes.length > 0,
     longest,
   },
   {
