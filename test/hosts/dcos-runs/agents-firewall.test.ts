@@ -76,7 +76,7 @@ describe.skipIf(whyNoHosts() !== null)('three masters with real Mesos and tasks'
     const masters = [...staying, added];
     await keepingTasks(lab, agents, async () => {
       const command = lab.begin('apply', '--restart', '--yes', '--output', 'json');
-      await command.tells('stage-started');
+      await command.says('stage-started');
       const roles = await Promise.all(masters.map(leads));
       const standbys = masters.filter((_, index) => !roles[index]);
       for (const master of standbys) await lab.on(master, firewall('drop').replace('2181, ', ''));

@@ -212,6 +212,7 @@ async function planFor(address: string) {
   if (real === undefined) throw new Error('DC/OS has a transport');
   const cluster: LiveCluster = {
     ...real,
+    agents: null,
     // No server listens there, so the lock is unknown.
     reach: { dial: () => '127.0.0.1', clientPort: () => 1 },
     withHosts: async () => cluster,

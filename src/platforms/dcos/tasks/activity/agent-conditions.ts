@@ -1,8 +1,10 @@
 // The conditions of a gate about agents and frameworks.
 
+import { isDeepStrictEqual } from 'node:util';
 import { queryMesosMaster } from '../../../../clients/mesos.js';
 import type { Condition } from '../../../../engine/contract/expectation.js';
 import type { RunGateMoment } from '../../../../engine/contract/task.js';
+import type { TaskOutputs } from '../../../../engine/contract/task-data.js';
 import type { Address } from '../../../../model/ensemble.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { clientPort } from '../../master-ports.js';
@@ -11,10 +13,20 @@ import { clusterVersion } from '../../versions.js';
 import { agentsListDuring, type ListedPlan } from '../agents/agent-rounds.js';
 import type { ActivityWatch } from './activity-watch.js';
 import { goOnAnyway } from './activity-wording.js';
-import { type PathSources, tryAgentPaths } from './agent-paths.js';
+import { type PathSources, portsOfMaster, tryAgentPaths } from './agent-paths.js';
 
 /** While the servers stay as they are, as in the soak, a free path is tried again after this time. */
 const pathsMs = 60_000;
+
+type ListeningPorts = ReadonlyMap<Address, readonly number[]>;
+
+/** It says nothing about a port that has begun to listen since. */
+interface FreePaths {
+  readonly gate: symbol;
+  readonly atMs: number;
+  readonly listening: ListeningPorts;
+  readonly found: readonly Condition[];
+}
 
 const labels = { 'mesos-agents': 'agents and frameworks', 'agent-paths': 'agents reach new masters' };
 
@@ -35,13 +47,16 @@ export function agentConditions(
   watch: ActivityWatch,
 ): (moment: RunGateMoment) => Promise<readonly Condition[]> {
   const withoutLogin = new Map<Address, string>();
-  let tried: { readonly gate: symbol; readonly atMs: number; readonly found: readonly Condition[] } | null =
-    null;
+  let free: FreePaths | null = null;
   const paths = async (sources: PathSources, moment: RunGateMoment): Promise<readonly Condition[]> => {
     const { gate, elapsedMs } = moment;
-    if (tried?.gate === gate && elapsedMs() - tried.atMs < pathsMs) return tried.found;
-    const found = await pathConditions(sources, moment);
-    tried = found.every(({ state }) => state === 'pass') ? { gate, atMs: elapsedMs(), found } : null;
+    const known = free?.gate === gate && elapsedMs() - free.atMs < pathsMs ? free : null;
+    const listening = await listeningPorts(sources, moment, known?.listening);
+    if (known !== null && isDeepStrictEqual(listening, known.listening)) return known.found;
+    const found = await pathConditions(sources, listening, moment.outputs);
+    free = found.every(({ state }) => state === 'pass')
+      ? { gate, atMs: elapsedMs(), listening, found }
+      : null;
     return found;
   };
   return async (moment) => {
@@ -59,10 +74,7 @@ export function agentConditions(
     // Agents whose list has no serving master return only with their update.
     const knowMaster =
       moment.isStageDone || agentsListDuring(plan, stage).some((one) => serving.includes(one));
-    // A new master listens on all its ports only when the other conditions pass.
-    const ofPaths = platformConditions.every(({ state }) => state === 'pass')
-      ? await paths(sources, moment)
-      : [];
+    const ofPaths = await paths(sources, moment);
     if (!knowMaster) return ofPaths;
     const isBlocked = ofPaths.some(({ state }) => state !== 'pass');
     const verdict = await watch.judge(sources, outputs.mesosBefore, { isUrgent: isBlocked });
@@ -74,34 +86,41 @@ export function agentConditions(
   };
 }
 
+/** Of each new master that serves. `known` saves requests: Mesos answers only two a second. */
+async function listeningPorts(
+  { cluster, access, signal }: PathSources,
+  { expectation: { serving, startedEmpty = [] }, services }: RunGateMoment,
+  known: ListeningPorts = new Map(),
+): Promise<ListeningPorts> {
+  const added = serving.filter(
+    (master) => startedEmpty.includes(master) && (services.get(master)?.mode ?? null) !== null,
+  );
+  const options = { timeoutMs: 9000, signal, ask: access.clientThrough(serving) };
+  const portsOf = async (master: Address): Promise<readonly [Address, readonly number[]]> => {
+    const hasMesos =
+      known.get(master) === portsOfMaster ||
+      (await queryMesosMaster(master, clusterVersion(cluster), options)).kind === 'answered';
+    return [master, hasMesos ? portsOfMaster : [clientPort]];
+  };
+  return new Map(await Promise.all(added.map(portsOf)));
+}
+
 /**
  * The leader's list alone would find a firewall too late. A new master can lead only after the run, and under one leader, an
  * agent behind a firewall stays active for 5 minutes.
  */
 async function pathConditions(
   sources: PathSources,
-  { expectation: { serving, startedEmpty = [] }, services, outputs }: RunGateMoment,
+  listening: ListeningPorts,
+  { mesosBefore, knownAgents = [] }: TaskOutputs,
 ): Promise<readonly Condition[]> {
-  const { cluster, access, signal } = sources;
-  const active = new Set(outputs.mesosBefore?.agents ?? outputs.knownAgents);
-  const agents = (outputs.knownAgents ?? []).filter(
-    (agent) => active.has(agent) && !cluster.agents.except?.includes(agent),
+  const active = new Set(mesosBefore?.agents ?? knownAgents);
+  const agents = knownAgents.filter(
+    (agent) => active.has(agent) && !sources.cluster.agents.except?.includes(agent),
   );
-  const added = serving.filter(
-    (master) => startedEmpty.includes(master) && (services.get(master)?.mode ?? null) !== null,
-  );
-  if (added.length === 0 || agents.length === 0) return [];
-  const options = { timeoutMs: 9000, signal, ask: access.clientThrough(serving) };
+  if (listening.size === 0 || agents.length === 0) return [];
   const results = await Promise.all(
-    added.map(async (master) => {
-      const mesos = await queryMesosMaster(master, clusterVersion(cluster), options);
-      return tryAgentPaths(
-        sources,
-        master,
-        mesos.kind === 'answered' ? [clientPort, 5050] : [clientPort],
-        agents,
-      );
-    }),
+    [...listening].map(([master, ports]) => tryAgentPaths(sources, master, ports, agents)),
   );
   const problems = results.flatMap((result) => result.problems);
   if (problems.length === 0)

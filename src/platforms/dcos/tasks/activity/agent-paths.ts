@@ -22,7 +22,7 @@ import {
 import { openAgentPorts } from '../agents/registration.js';
 import { isWithinBudget } from './compare-activity.js';
 
-const portsOfMaster = [clientPort, 5050];
+export const portsOfMaster: readonly number[] = [clientPort, 5050];
 const agentPort = 5051;
 /** The sshd of a master allows 10 sessions on one connection. */
 const attemptsAtOnce = 8;
