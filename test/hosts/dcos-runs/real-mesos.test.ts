@@ -8,6 +8,7 @@ import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { dieHard } from '../../support/dcos-lab/dcos-trouble.js';
 import { mesosHistory, overlaps } from '../../support/dcos-lab/mesos-history.js';
 import { keepingRegistry } from '../../support/dcos-lab/mesos-registry.js';
+import { keepingTasks } from '../../support/dcos-lab/mesos-tasks.js';
 import { expectRunbookEnding } from '../../support/dcos-lab/runbook-ending.js';
 
 const staying = ['172.31.16.60', '172.31.18.152', '172.31.29.82'];
@@ -42,22 +43,26 @@ describe.skipIf(whyNoHosts() !== null)('five masters of DC/OS 1.9.10 with real M
 
   test('a running master is replaced, with kill -9 in the second update', async () => {
     const plan = await lab.plan('--replace', `${outgoing}=${forOutgoing}`);
-    await watch([...staying, lost, outgoing, forOutgoing], async () => {
-      const command = lab.begin('apply', plan, '--yes', '--ignore', 'audit');
-      await command.tells(/ 1\.\d+ update (\S+):[^]* 1\.\d+ update (?!\1:)\S+:/);
-      await dieHard(command);
-      const end = await lab.cli('resume', '--output', 'json');
-      expect(end.status, end.err).toBe(0);
-      const report = reportSchema.parse(JSON.parse(end.out));
-      expect(report.verifiedWrites?.lost).toBe(0);
-      expectRunbookEnding(report);
-    });
+    await keepingTasks(lab, agents, () =>
+      watch([...staying, lost, outgoing, forOutgoing], async () => {
+        const command = lab.begin('apply', plan, '--yes', '--ignore', 'audit');
+        await command.tells(/ 1\.\d+ update (\S+):[^]* 1\.\d+ update (?!\1:)\S+:/);
+        await dieHard(command);
+        const end = await lab.cli('resume', '--output', 'json');
+        expect(end.status, end.err).toBe(0);
+        const report = reportSchema.parse(JSON.parse(end.out));
+        expect(report.verifiedWrites?.lost).toBe(0);
+        expectRunbookEnding(report);
+      }),
+    );
   });
 
   test('a master that has lost its power is replaced', async () => {
-    await lab.order('kill', lost);
-    await watch([...staying, forOutgoing, forLost], async () => {
-      expectRunbookEnding(await lab.change('--gone', lost, '--replace', `${lost}=${forLost}`));
+    await keepingTasks(lab, agents, async () => {
+      await lab.order('kill', lost);
+      await watch([...staying, forOutgoing, forLost], async () => {
+        expectRunbookEnding(await lab.change('--gone', lost, '--replace', `${lost}=${forLost}`));
+      });
     });
   });
 });

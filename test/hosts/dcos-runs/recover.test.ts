@@ -17,6 +17,7 @@ import {
   zkCli,
 } from '../../support/dcos-lab/lost-masters.js';
 import { keepingRegistry } from '../../support/dcos-lab/mesos-registry.js';
+import { keepingTasks } from '../../support/dcos-lab/mesos-tasks.js';
 
 const masters = ['172.31.16.60', '172.31.18.152', '172.31.29.145'] as const;
 const [survivor, ...lost] = masters;
@@ -50,21 +51,23 @@ describe.skipIf(whyNoHosts() !== null)('three masters of DC/OS 1.9.10', () => {
     await writeWeight(lab, survivor, 'a');
     await zkCli(lab, survivor, 'create /before-the-loss x');
     const ids = await clusterIds(lab, masters);
-    await Promise.all(lost.map((master) => freshHost(lab, master)));
+    await keepingTasks(lab, [agent], async () => {
+      await Promise.all(lost.map((master) => freshHost(lab, master)));
 
-    const first = lab.begin('recover', '--confirm', 'test');
-    await first.says('stop all surviving servers');
-    await dieHard(first);
-    await lab.order('reboot', lost[0]);
-    await dockerRuns(lab, lost[0]);
-    const voters = 'dcos-exhibitor dcos-mesos-master';
-    expect(await lab.on(lost[0], `systemctl start ${voters}; systemctl is-active ${voters} || :`)).toBe(
-      'inactive\ninactive\n',
-    );
-    const second = lab.begin('resume');
-    await second.says('give each server the data');
-    await dieHard(second);
-    firstRun = finishedReport(await lab.cli('resume', '--output', 'json')).run;
+      const first = lab.begin('recover', '--confirm', 'test');
+      await first.says('stop all surviving servers');
+      await dieHard(first);
+      await lab.order('reboot', lost[0]);
+      await dockerRuns(lab, lost[0]);
+      const voters = 'dcos-exhibitor dcos-mesos-master';
+      expect(await lab.on(lost[0], `systemctl start ${voters}; systemctl is-active ${voters} || :`)).toBe(
+        'inactive\ninactive\n',
+      );
+      const second = lab.begin('resume');
+      await second.says('give each server the data');
+      await dieHard(second);
+      firstRun = finishedReport(await lab.cli('resume', '--output', 'json')).run;
+    });
 
     await writeWeight(lab, survivor, 'b');
     await expectRegistry('a', 'b');

@@ -10,6 +10,7 @@ import { figures } from '../../support/dcos-lab/lab-figures.js';
 import { expectRunbookEnding } from '../../support/dcos-lab/runbook-ending.js';
 import { mesosHistory, overlaps } from '../../support/dcos-lab/mesos-history.js';
 import { keepingRegistry } from '../../support/dcos-lab/mesos-registry.js';
+import { keepingTasks } from '../../support/dcos-lab/mesos-tasks.js';
 
 const lacking = whyNoHosts();
 const masters = ['172.31.27.182', '172.31.27.57', '172.31.31.133'] as const;
@@ -37,8 +38,10 @@ describe.skipIf(lacking !== null)('three masters of DC/OS 1.9.10', () => {
 
   async function apply(name: string, ...change: readonly string[]): Promise<void> {
     const plan = await lab.plan(...change);
-    const end = await keepingRegistry(lab, [...masters, ...last, ...between], [agent], () =>
-      lab.cli('apply', plan, ...agreed),
+    const end = await keepingTasks(lab, [agent], () =>
+      keepingRegistry(lab, [...masters, ...last, ...between], [agent], () =>
+        lab.cli('apply', plan, ...agreed),
+      ),
     );
     expect(end.status, end.err).toBe(0);
     const report = reportSchema.parse(JSON.parse(end.out));
