@@ -9,7 +9,7 @@ import type { Stage } from '../../planner/plan.js';
 import { predict } from '../../planner/predict/predict.js';
 import { schedule } from '../../planner/schedule/schedule.js';
 import type { IdleMember, StageState } from '../../planner/stage-state.js';
-import { isRollback, type RunState } from '../journal/run-state.js';
+import { begunStage, isRollback, type RunState } from '../journal/run-state.js';
 import { type ClusterSnapshot, conditionIn, leadersOf, servingOf } from './cluster-snapshot.js';
 import { isSeedOfAnyRun } from './seed-state.js';
 import { isFenced, type StageContext, type StateReading } from './stage-reading.js';
@@ -136,6 +136,20 @@ function brokenByUndoneStage(
     )
     .filter(({ address }) => serving.includes(address) && isIdle(snapshot, address))
     .map(({ address }) => ({ address, step: 'stop' }));
+}
+
+/**
+ * Whether a rollback is about to stop a member that served at its last gate. Example: the rollback has just stopped the leader
+ * zk4, so zk2 does not serve until the election ends. To stop zk2 would take the quorum away.
+ */
+export function suspectsRecentServer(state: RunState, stage: Stage, { idle = [] }: StageState): boolean {
+  const begun = isRollback(state) ? begunStage(state, stage) : undefined;
+  const gate = begun?.steps.findLast(({ done }) => done !== null)?.done?.gate ?? begun?.gate;
+  const served = (gate?.servers ?? []).filter(({ mode }) => mode !== null).map(({ address }) => address);
+  const lost = membersToFence(state, stage);
+  return idle.some(
+    ({ address, step }) => step === 'stop' && served.includes(address) && !lost.includes(address),
+  );
 }
 
 /** The hosts on which a step of these stages has started a server, or has tried to. */

@@ -30,7 +30,7 @@ import {
   stoppedHosts,
 } from '../journal/run-state.js';
 import { type ClusterSnapshot, takeSnapshot } from './cluster-snapshot.js';
-import { membersToFence, readWithIdleMembers } from './idle-members.js';
+import { membersToFence, readWithIdleMembers, suspectsRecentServer } from './idle-members.js';
 import { asObserved } from './evidence.js';
 import { readReconfigureState } from './reconfigure-state.js';
 import { readRestartState } from './restart-state.js';
@@ -78,7 +78,7 @@ export async function observeStage(
     const undone = undoneStep(state, stage, snapshot);
     if (undone !== null) return refusedState(undone);
     const reading = silentHost(toFence, snapshot) ?? readWithIdleMembers(state, context, snapshot, readState);
-    const limitMs = transientLimitMs(ports.settings, context, reading, snapshot);
+    const limitMs = transientLimitMs(ports.settings, state, context, reading, snapshot);
     const leftMs = limitMs - (ports.elapsedMs() - startedAtMs);
     if (leftMs <= 0 || ports.signal.aborted) return reading;
     const silent = [...snapshot.hosts.values()].filter((host) => host.kind === 'unknown');
@@ -169,13 +169,16 @@ function isNewListFinal({ plan }: RunState, stage: Stage): boolean {
 /** How long to observe again before this reading counts. 0 for a state that does not end by itself. */
 function transientLimitMs(
   settings: RunSettings,
+  state: RunState,
   { stage, openHosts }: StageContext,
   reading: StateReading,
   { hosts }: ClusterSnapshot,
 ): number {
   if (reading.kind === 'state') {
-    // During an election, no order of steps may be safe until the leader is known.
     const { stageState } = reading;
+    // As long as a gate of a rollback waits for a slow election (`leaderlessBefore`).
+    if (suspectsRecentServer(state, stage, stageState)) return settings.gateLimitMs / 2;
+    // During an election, no order of steps may be safe until the leader is known.
     return stageState.leader === null && schedule(stageState) === null ? settings.downMs : 0;
   }
   // While the leadership changes, the old and the new leader both report for one tick that they lead.
