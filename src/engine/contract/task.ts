@@ -159,7 +159,7 @@ export interface RunTasks {
   afterRun(stages: readonly Stage[]): readonly Task[];
   /**
    * Conditions that compare with what a task has found, such as the agents that were active. They count before a serving member
-   * stops, at the end of a stage and while the run only watches. They never delay a start or a rollback. Read-only.
+   * stops, at the end of a stage and while the run only watches. No gate before a start or within a rollback has them. Read-only.
    */
   readonly conditions?: (moment: RunGateMoment) => Promise<readonly Condition[]>;
   /** For how long the run watches the ensemble after `afterRun`, unless `--soak` says it (tasks/soak.ts). */

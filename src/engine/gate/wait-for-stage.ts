@@ -153,10 +153,11 @@ function withRunConditions(ports: StagePorts, stage: Stage, { next }: StageWait)
   const { platform, log, elapsedMs, sleep, ignored = [] } = ports;
   const conditions = ports.runTasks?.conditions;
   const state = log.state();
-  if (conditions === undefined || isRollback(state)) return ports;
+  const isStageDone = hasStageEnded(state, stage);
+  if (conditions === undefined || (isRollback(state) && !isStageDone)) return ports;
   const known = {
     stage,
-    isStageDone: hasStageEnded(state, stage),
+    isStageDone,
     gate: Symbol('gate'),
     outputs: outputsOf(state),
     ignored,

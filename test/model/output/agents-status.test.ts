@@ -9,9 +9,10 @@ import { type SimulatedAgent, SimulatedAgents } from '../../support/dcos/simulat
 import { sampleStatus } from '../../support/sample-status.js';
 
 async function statusOf(fleet: SimulatedAgents, agents: object) {
-  const { cluster, access, signal } = fleet.sources({}, agents);
+  const sources = fleet.sources({}, agents);
+  const { access, signal } = sources;
   const options = { timeoutMs: 1000, signal, ask: access.clientThrough() };
-  const { registrations, findings } = await agentsStatus(cluster, options, options);
+  const { registrations, findings } = await agentsStatus(sources, options, options);
   const dependent = { service: 'Mesos', works: 'yes', leader: 'zk1', failureTolerance: 1, findings } as const;
   return withServices(sampleStatus(), { members: [], refusals: [], registrations, dependent });
 }
@@ -27,6 +28,9 @@ test.each<[Partial<SimulatedAgent>, number, number, object, string, number]>([
   [{ listed: 'no' }, 1, 2, inFile, 'at-risk', 1],
   [{ listed: 'no' }, 1, 2, { except: ['10.1.0.1'] }, 'healthy', 0],
   [{ listed: 'inactive' }, 1, 2, {}, 'at-risk', 1],
+  [{ trouble: 'dead' }, 1, 2, {}, 'at-risk', 0],
+  [{ trouble: 'dead' }, 250, 500, {}, 'at-risk', 0],
+  [{ trouble: 'dead' }, 1, 500, {}, 'healthy', 0],
   [{ startedAt: 1100 }, 1, 2, inFile, 'at-risk', 1],
   [{ listed: 'inactive' }, 2, 200, {}, 'healthy', 2],
 ])(

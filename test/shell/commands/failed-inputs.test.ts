@@ -36,7 +36,10 @@ test.each([
   const text = (await readFile(aliasFile, 'utf8'))
     .replace('*nowhere', 'lab')
     .replace('idPolicy: sorted', `idPolicy: ${idPolicy}`)
-    .replace(/^hosts:$/m, '$&\n  - { address: 10.0.0.5, directory: /srv/zookeeper/10.0.0.5 }');
+    .replace(
+      /^hosts:$/m,
+      '$&\n  - { address: 10.0.0.5, standIn: 127.155.0.5, directory: /srv/zookeeper/10.0.0.5 }',
+    );
   const cluster = join(home, `${plan}.yaml`);
   await writeFile(cluster, text);
   const file = inputPath('unsafe-plan', `${plan}.json`);

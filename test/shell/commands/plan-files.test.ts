@@ -9,13 +9,13 @@ import type { Plan, Stage, Step } from '../../../src/planner/plan.js';
 import { type CommandEnd, run } from '../../support/commands/command.js';
 
 const exampleCluster = fileURLToPath(new URL('../../../examples/succession.yaml', import.meta.url));
-const members = ['--current', '10.0.0.11,10.0.0.12,10.0.0.13', '--zookeeper', '3.8.0'];
+const members = ['--current', '127.93.0.11,127.93.0.12,127.93.0.13', '--zookeeper', '3.8.0'];
 let home: string;
 
 beforeAll(async () => {
   home = await mkdtemp(join(tmpdir(), 'succession-plan-files-'));
   const text = await readFile(exampleCluster, 'utf8');
-  const local = text.replace('transport: ssh', 'transport: local');
+  const local = text.replace('transport: ssh', 'transport: local').replaceAll('10.0.0.', '127.93.0.');
   await writeFile(join(home, 'cluster.yaml'), local.replace('idPolicy: explicit', 'idPolicy: sorted'));
 });
 
@@ -36,7 +36,7 @@ function withSteps(plan: Plan, edit: (steps: readonly Step[]) => readonly Step[]
 }
 
 test('a plan that breaks a rule does not start, although the file says that it is safe', async () => {
-  const end = await applyEdited(['--replace', '10.0.0.13=10.0.0.14'], (plan) =>
+  const end = await applyEdited(['--replace', '127.93.0.13=127.93.0.14'], (plan) =>
     withSteps(plan, (steps) => steps.filter((step) => step.kind !== 'fence')),
   );
   expect(end.err).toMatch(/error shared-id/);
@@ -44,7 +44,7 @@ test('a plan that breaks a rule does not start, although the file says that it i
 });
 
 test('a plan that was proved for 0 faults needs the name of the cluster', async () => {
-  const end = await applyEdited(['--replace', '10.0.0.13=10.0.0.14'], (plan) => ({
+  const end = await applyEdited(['--replace', '127.93.0.13=127.93.0.14'], (plan) => ({
     ...plan,
     proof: { ...plan.proof, faults: 0 },
   }));
@@ -53,7 +53,7 @@ test('a plan that was proved for 0 faults needs the name of the cluster', async 
 });
 
 test('a plan that lets the run stop every server needs the name of the cluster, whatever its steps are', async () => {
-  const end = await applyEdited(['--replace', '10.0.0.13=10.0.0.14'], (plan) => ({
+  const end = await applyEdited(['--replace', '127.93.0.13=127.93.0.14'], (plan) => ({
     ...plan,
     consents: { ...plan.consents, allowOutage: true },
     stages: plan.stages.map((stage) => ({ ...stage, fullStop: true })),
@@ -63,14 +63,14 @@ test('a plan that lets the run stop every server needs the name of the cluster, 
 });
 
 test('a plan with free ids is refused where ids follow the sorted addresses', async () => {
-  const free = ['--platform', 'zookeeper', '--replace', '10.0.0.11=10.0.0.14'];
+  const free = ['--platform', 'zookeeper', '--replace', '127.93.0.11=127.93.0.14'];
   const end = await applyEdited(free, (plan) => plan);
   expect(end.err).toMatch(/stage 1 .*ids.*sorted/i);
   expect(end.status).toBe(5);
 });
 
 test('escape sequences in a plan do not reach the terminal of `rehearse --simulate`', async () => {
-  const made = await run(home, 'plan', ...members, '--replace', '10.0.0.13=10.0.0.14', '-o', 'json');
+  const made = await run(home, 'plan', ...members, '--replace', '127.93.0.13=127.93.0.14', '-o', 'json');
   const plan = JSON.parse(made.out) as Plan;
   const file = join(home, 'hostile.json');
   const hostile = { ...plan, createdBy: '\u009B2J\u202E' };

@@ -38,8 +38,8 @@ export interface SimulatedAgent {
   /** Someone has stopped its Mesos agent. */
   isStopped: boolean;
   upgradeMs: number;
-  /** `refuses`: SSH only. `dead`: every port. `stuck`: its script prints nothing any more. `busy`: Mesos only. */
-  trouble: 'docker' | 'upgrade' | 'refuses' | 'dead' | 'stuck' | 'busy' | null;
+  /** `refuses`: SSH only. `dead`: every port. `stuck`: its script prints nothing any more. `busy`: Mesos only. `hidden`: from the masters. */
+  trouble: 'docker' | 'upgrade' | 'refuses' | 'dead' | 'stuck' | 'busy' | 'hidden' | null;
   /** How Mesos lists it. */
   listed: 'active' | 'inactive' | 'awaited' | 'drained' | 'history' | 'no' | 'no-address';
   /** It does not reach the leader, which keeps its entry as it is. */
@@ -237,7 +237,9 @@ export class SimulatedAgents {
         ? this.all.filter(({ listed }) => listed === 'history').map(({ address }) => `agent=${address}`)
         : (options.stdin ?? '')
             .split('\n')
-            .flatMap((one) => (this.#byAddress.get(one)?.trouble === 'dead' ? `dead=${one}` : []));
+            .flatMap((one) =>
+              ['dead', 'hidden'].includes(this.#byAddress.get(one)?.trouble ?? '') ? `dead=${one}` : [],
+            );
       return exited(0, lines);
     }
     if (options.isSingle !== true) throw new Error(`a connection to ${host} stays open`);

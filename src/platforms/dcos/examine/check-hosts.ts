@@ -26,6 +26,9 @@ import {
 import { readBootstrap, readClock, readClusterNode, readNewMaster } from './read-hosts.js';
 import { compact } from '../../../model/compact.js';
 
+const withoutLogin =
+  'If you have no login there, name it in agents.except of the cluster file, or write `only: []` under `agents` for all. You must then update such agents yourself';
+
 /** Checks the host of every master, agent and new master, and the bootstrap node. */
 export async function checkHosts(preflight: Preflight): Promise<CheckResult> {
   const { cluster, plan, masters } = preflight;
@@ -69,7 +72,13 @@ export async function checkHosts(preflight: Preflight): Promise<CheckResult> {
   const members = addressesIn(plan.from);
   const faults = [
     ...bootstrapFaults(bootstrap),
-    ...nodeErrors.filter((fault) => !ignored.includes(fault)),
+    ...nodeErrors
+      .filter((fault) => !ignored.includes(fault))
+      .map((fault) =>
+        silent.some(({ address }) => address === fault.host)
+          ? { ...fault, remedy: `${fault.remedy}. ${withoutLogin}` }
+          : fault,
+      ),
     ...newMasters.flatMap((reading) =>
       newMasterFaults(reading, members.includes(reading.address) ? 'wiped' : 'refused'),
     ),

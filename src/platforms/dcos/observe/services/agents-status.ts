@@ -6,11 +6,12 @@ import { observeAgent } from '../../../../clients/mesos-agent.js';
 import { findMesosLeader, type ListedAgent, queryAgentList } from '../../../../clients/mesos-inventory.js';
 import type { ServiceStatus } from '../../../../engine/contract/service-status.js';
 import type { Address } from '../../../../model/ensemble.js';
-import { countWords } from '../../../../model/wording.js';
+import { countWords, firstOf } from '../../../../model/wording.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import type { DcosCluster } from '../../cluster-file.js';
+import { unreachedBy } from '../../tasks/activity/agent-paths.js';
 import { agentKey, isWithinBudget } from '../../tasks/activity/compare-activity.js';
-import { hasAgents, select } from '../../tasks/agents/inventory.js';
+import { type AgentSources, hasAgents, select } from '../../tasks/agents/inventory.js';
 import {
   agentLogRemedy,
   type AgentStart,
@@ -27,10 +28,11 @@ const agentsAtOnce = 64;
 
 /** `options` are for the masters, and `agentOptions` for the agents. Read-only; never rejects. */
 export async function agentsStatus(
-  cluster: DcosCluster,
+  sources: AgentSources,
   options: ServiceOptions,
   agentOptions: ServiceOptions,
 ): Promise<AgentsStatus> {
+  const { cluster } = sources;
   const unread = (reason: string): AgentsStatus => {
     const unregistered = selectedAgents(cluster, []);
     const seen = `the agents were not read: ${reason}`;
@@ -68,8 +70,26 @@ export async function agentsStatus(
   const isFine = !hasNone && isWithinBudget(cluster, listed - registered, listed);
   return {
     registrations: listed === 0 ? [] : [{ hosts: 'agents', listed, registered, unregistered, unreachable }],
-    findings: isFine ? [] : [{ effect: hasNone ? 'outage' : 'risk', host: null, seen, remedy }],
+    findings: isFine
+      ? await pathFindings(
+          sources,
+          leader.address,
+          agents.filter((agent) => !unregistered.includes(agent)),
+        )
+      : [{ effect: hasNone ? 'outage' : 'risk', host: null, seen, remedy }],
   };
+}
+
+/** `LeaderQuestions.isCutOff` has the reason. */
+async function pathFindings(
+  sources: AgentSources,
+  leader: Address,
+  registered: readonly Address[],
+): Promise<AgentsStatus['findings']> {
+  const { tried, estimate } = await unreachedBy(sources, leader, registered);
+  if (isWithinBudget(sources.cluster, estimate, registered.length)) return [];
+  const seen = `the Mesos leader ${leader} does not reach port 5051 of agents that it lists as active, such as ${firstOf(tried, 3)}`;
+  return [{ effect: 'risk', host: null, seen, remedy: `if they run, ${openAgentPorts(leader)}` }];
 }
 
 /** Those of the cluster file first. */

@@ -50,7 +50,7 @@ export async function serviceStatus(
         };
       }),
     ),
-    agentsStatus(cluster, { ...options, ask }, options),
+    agentsStatus({ ...hosts, access, masters }, { ...options, ask }, options),
   ]);
   const dependent = mesosStatus(new Map(services.map(({ address, mesos }) => [address, mesos])));
   // Without a leader, the findings of the masters say why no agent is known.

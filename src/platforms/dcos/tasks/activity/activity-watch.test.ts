@@ -124,6 +124,21 @@ test.each([
   },
 );
 
+test('a later process names what has left meanwhile, and waits only for what Mesos has lost', async () => {
+  const fleet = new SimulatedAgents(3);
+  const { mesosBefore } = (await preflight(fleet)).outputs;
+  const judge = (watch = new ActivityWatch('change')) => watch.judge(fleet.sources(), mesosBefore);
+  fleet.set(0, { listed: 'no' });
+  fleet.frameworks = [];
+  const watch = new ActivityWatch('change');
+  const missing = { agents: ['10.1.0.1'], frameworks: [{ id: 'f-0' }] };
+  expect(await judge(watch)).toMatchObject({ kind: 'back', compared: { missing } });
+  fleet.unreachable = 1;
+  expect((await judge()).kind).toBe('awaited');
+  fleet.frameworks = [{ id: 'f-0', name: 'marathon', active: false }];
+  expect((await judge(watch)).kind).toBe('awaited');
+});
+
 test('a leader that is not read never passes', async () => {
   const fleet = new SimulatedAgents(1);
   const decide = await watching(fleet);

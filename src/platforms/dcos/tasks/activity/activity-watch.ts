@@ -3,7 +3,15 @@
 import type { MesosActivity } from '../../../../engine/contract/task-data-dcos.js';
 import { registerMs } from '../agents/registration.js';
 import { activityWords, agentsCure, deadlineWords, frameworksCure } from './activity-wording.js';
-import { absentFrom, type AgentsAndFrameworks, expectedAfter, overBudget } from './compare-activity.js';
+import {
+  absentFrom,
+  type AgentsAndFrameworks,
+  expectedAfter,
+  omittedBy,
+  overBudget,
+  perhapsLeft,
+  withoutNames,
+} from './compare-activity.js';
 import { countActive, expectedAfterOutage } from './expected-activity.js';
 import {
   type ActivitySources,
@@ -52,6 +60,8 @@ export class ActivityWatch {
   readonly #purpose: 'change' | 'recovery';
   #expected: AgentsAndFrameworks | null = null;
   #last: LeaderLists | null = null;
+  /** These are reported as missing, but not awaited. */
+  #perhapsLeft: readonly string[] = [];
   #wait: Wait | null = null;
   #electedAtMs: number | null = null;
 
@@ -85,7 +95,12 @@ export class ActivityWatch {
     const missing = absentFrom(lists, expected);
     const { address } = lists.leader;
     const found = { seen: activityWords(expected, missing, address), compared: { lists, missing } };
-    const part = overBudget(cluster, expected, missing, lists);
+    const part = overBudget(
+      cluster,
+      withoutNames(expected, this.#perhapsLeft),
+      withoutNames(missing, this.#perhapsLeft),
+      lists,
+    );
     if (part === null) {
       this.#wait = null;
       return { kind: 'back', ...found };
@@ -113,6 +128,8 @@ export class ActivityWatch {
       this.#electedAtMs = null;
       this.#wait &&= { ...this.#wait, fewest: Infinity };
     }
+    const isFirst = this.#last === null && this.#purpose === 'change';
+    this.#perhapsLeft = isFirst ? perhapsLeft(known, lists) : omittedBy(lists, this.#perhapsLeft);
     const expected = expectedAfter(known, this.#last, lists);
     // An interrupted count can have taken a dead agent for a living one.
     if (!sources.signal.aborted) [this.#expected, this.#last] = [expected, lists];

@@ -23,7 +23,8 @@ function gate() {
     return { kind: 'exited', status: 0, stderr: '', stdout: lines.join('') };
   };
   const ask: RequestJson = async (url, schema, options) => {
-    if (!url.includes(added)) return sources.access.clientThrough()(url, schema, options);
+    if (!url.includes(added) || fleet.leader === added)
+      return sources.access.clientThrough()(url, schema, options);
     if (!host.listening.includes(5050)) return { kind: 'refused', reason: 'refused' };
     return parseBody('{"master/elected":0,"registrar/log/recovered":1}', schema);
   };
@@ -52,7 +53,7 @@ function gate() {
   return { fleet, host, sample };
 }
 
-const blocked = [{ state: 'pass' }, { code: 'agent-paths', state: 'alarm' }];
+const blocked = [{ code: 'agent-paths', state: 'alarm' }];
 
 test.each([[[]], [[2181]]])('a sample in which only %j listened hides no firewall', async (listening) => {
   const { host, sample } = gate();
@@ -75,6 +76,18 @@ test.each([
   expect(await sample(changes)).toMatchObject(blocked);
 });
 
+test('a firewall before the leader has its cure, although a framework is missing too', async () => {
+  const { fleet, host, sample } = gate();
+  fleet.leader = added;
+  await sample();
+  await sample();
+  fleet.frameworks = [{ id: 'f-0', name: 'marathon', active: false }];
+  host.rejected = [2181];
+  const [alarm] = await sample({ gate: Symbol('next') });
+  expect(alarm?.seen).toContain(`${added} leads Mesos now`);
+  expect(alarm?.remedy).toContain(`restart dcos-mesos-master\` on ${added}`);
+});
+
 test('with a firewall as the cause, missing agents are an alarm at once, unless only further steps help', async () => {
   const { fleet, host, sample } = gate();
   fleet.set(0, { isCutOff: true });
@@ -82,7 +95,7 @@ test('with a firewall as the cause, missing agents are an alarm at once, unless 
   expect(await sample()).toMatchObject([{ state: 'wait' }, { state: 'pass' }]);
   host.rejected = [5050];
   const [missing] = await sample({ gate: Symbol('next') });
-  expect([missing?.state, missing?.seen]).toEqual(['alarm', expect.stringMatching(/are left.*port 5050/)]);
+  expect([missing?.state, missing?.seen]).toEqual(['alarm', expect.stringMatching(/port 5050.*are left/)]);
   expect([await sample({ platformConditions: [] }), await sample({ ignored: ['clients'] })]).toEqual([
     [],
     [],

@@ -3,16 +3,19 @@
 import { isDeepStrictEqual } from 'node:util';
 import { queryMesosMaster } from '../../../../clients/mesos.js';
 import type { Condition } from '../../../../engine/contract/expectation.js';
+import { checked, type CheckResult } from '../../../../engine/contract/host-check.js';
+import type { HostProblem } from '../../../../engine/contract/host-problem.js';
 import type { RunGateMoment } from '../../../../engine/contract/task.js';
 import type { TaskOutputs } from '../../../../engine/contract/task-data.js';
+import { compact } from '../../../../model/compact.js';
 import type { Address } from '../../../../model/ensemble.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { clientPort } from '../../master-ports.js';
 import type { MesosAccess } from '../../observe/services/mesos-access.js';
 import { clusterVersion } from '../../versions.js';
 import { agentsListDuring, type ListedPlan } from '../agents/agent-rounds.js';
-import type { ActivityWatch } from './activity-watch.js';
-import { goOnAnyway } from './activity-wording.js';
+import type { ActivityVerdict, ActivityWatch } from './activity-watch.js';
+import { agentsCure, goOnAnyway } from './activity-wording.js';
 import { type PathSources, portsOfMaster, tryAgentPaths } from './agent-paths.js';
 
 /** While the servers stay as they are, as in the soak, a free path is tried again after this time. */
@@ -25,7 +28,7 @@ interface FreePaths {
   readonly gate: symbol;
   readonly atMs: number;
   readonly listening: ListeningPorts;
-  readonly found: readonly Condition[];
+  readonly found: CheckResult;
 }
 
 const labels = { 'mesos-agents': 'agents and frameworks', 'agent-paths': 'agents reach new masters' };
@@ -48,15 +51,13 @@ export function agentConditions(
 ): (moment: RunGateMoment) => Promise<readonly Condition[]> {
   const withoutLogin = new Map<Address, string>();
   let free: FreePaths | null = null;
-  const paths = async (sources: PathSources, moment: RunGateMoment): Promise<readonly Condition[]> => {
+  const paths = async (sources: PathSources, moment: RunGateMoment): Promise<CheckResult> => {
     const { gate, elapsedMs } = moment;
     const known = free?.gate === gate && elapsedMs() - free.atMs < pathsMs ? free : null;
     const listening = await listeningPorts(sources, moment, known?.listening);
     if (known !== null && isDeepStrictEqual(listening, known.listening)) return known.found;
-    const found = await pathConditions(sources, listening, moment.outputs);
-    free = found.every(({ state }) => state === 'pass')
-      ? { gate, atMs: elapsedMs(), listening, found }
-      : null;
+    const found = await tryPaths(sources, listening, moment.outputs);
+    free = found.problems.length === 0 ? { gate, atMs: elapsedMs(), listening, found } : null;
     return found;
   };
   return async (moment) => {
@@ -74,16 +75,32 @@ export function agentConditions(
     // Agents whose list has no serving master return only with their update.
     const knowMaster =
       moment.isStageDone || agentsListDuring(plan, stage).some((one) => serving.includes(one));
-    const ofPaths = await paths(sources, moment);
-    if (!knowMaster) return ofPaths;
-    const isBlocked = ofPaths.some(({ state }) => state !== 'pass');
-    const verdict = await watch.judge(sources, outputs.mesosBefore, { isUrgent: isBlocked });
-    if (verdict.kind === 'back' || verdict.kind === 'unavailable')
-      return [passing('mesos-agents', verdict.seen), ...ofPaths];
-    const causes = ofPaths.filter(({ state }) => state !== 'pass').map(({ seen }) => `. Cause: ${seen}`);
-    const state = verdict.kind === 'overdue' ? 'alarm' : 'wait';
-    return [open('mesos-agents', state, verdict.seen + causes.join(''), verdict.remedy), ...ofPaths];
+    const { problems, notes } = await paths(sources, moment);
+    const isUrgent = problems.length > 0;
+    const verdict = knowMaster ? await watch.judge(sources, outputs.mesosBefore, { isUrgent }) : null;
+    if (isUrgent) return [blockedCondition(problems, verdict)];
+    return compact([
+      verdict !== null && activityCondition(verdict),
+      notes.length > 0 && passing('agent-paths', notes.join('; ')),
+    ]);
   };
+}
+
+function activityCondition(verdict: ActivityVerdict): Condition {
+  if (verdict.kind === 'back' || verdict.kind === 'unavailable') return passing('mesos-agents', verdict.seen);
+  return open('mesos-agents', verdict.kind === 'overdue' ? 'alarm' : 'wait', verdict.seen, verdict.remedy);
+}
+
+/** The firewall comes first, whatever else is missing. */
+function blockedCondition(problems: readonly HostProblem[], verdict: ActivityVerdict | null): Condition {
+  const leader = verdict?.compared?.lists.leader.address;
+  const isMissing = verdict?.kind === 'overdue' && verdict.compared?.missing.agents.length !== 0;
+  const danger = problems.some(({ host }) => host === leader)
+    ? `${leader} leads Mesos now, and gives up such agents and their tasks 5 minutes after its last contact with them`
+    : 'Once that master leads Mesos, such agents are lost after ten minutes';
+  const seen = `${problems.map((one) => one.seen).join('; ')}. ${isMissing ? verdict.seen : danger}`;
+  const cures = problems.map(({ host, remedy }) => (host === leader ? agentsCure(host) : remedy));
+  return open('agent-paths', 'alarm', seen, cures.join('; '));
 }
 
 /** Of each new master that serves. `known` saves requests: Mesos answers only two a second. */
@@ -109,22 +126,20 @@ async function listeningPorts(
  * The leader's list alone would find a firewall too late. A new master can lead only after the run, and under one leader, an
  * agent behind a firewall stays active for 5 minutes.
  */
-async function pathConditions(
+async function tryPaths(
   sources: PathSources,
   listening: ListeningPorts,
   { mesosBefore, knownAgents = [] }: TaskOutputs,
-): Promise<readonly Condition[]> {
+): Promise<CheckResult> {
   const active = new Set(mesosBefore?.agents ?? knownAgents);
   const agents = knownAgents.filter(
     (agent) => active.has(agent) && !sources.cluster.agents.except?.includes(agent),
   );
-  if (listening.size === 0 || agents.length === 0) return [];
   const results = await Promise.all(
     [...listening].map(([master, ports]) => tryAgentPaths(sources, master, ports, agents)),
   );
-  const problems = results.flatMap((result) => result.problems);
-  if (problems.length === 0)
-    return [passing('agent-paths', results.flatMap(({ notes }) => notes).join('; '))];
-  const seen = `${problems.map((one) => one.seen).join('; ')}. Mesos gives up agents that can't reach its leader: after 5 minutes, or ten minutes after an election`;
-  return [open('agent-paths', 'alarm', seen, problems.map(({ remedy }) => remedy).join('; '))];
+  return checked(
+    results.flatMap(({ problems }) => problems),
+    results.flatMap(({ notes }) => notes),
+  );
 }

@@ -17,6 +17,7 @@ import {
   addressesOf,
   agentReach,
   type AgentSources,
+  deadAmong,
   readInventory,
 } from '../agents/inventory.js';
 import { openAgentPorts } from '../agents/registration.js';
@@ -48,6 +49,20 @@ function subnetsOf(agents: readonly Address[]): readonly (readonly Address[])[] 
 /** Both ends, because a /24 can be divided further. */
 function sampleOf(subnet: readonly Address[]): readonly Address[] {
   return [...new Set([...subnet.slice(0, 1), ...subnet.slice(-1)])];
+}
+
+/** The agents whose port `leader` does not reach: those of a sample, or a whole subnet if it reaches none of its sample. */
+export async function unreachedBy(
+  sources: AgentSources,
+  leader: Address,
+  agents: readonly Address[],
+): Promise<{ readonly tried: readonly Address[]; readonly estimate: number }> {
+  const subnets = subnetsOf(agents);
+  const dead = await deadAmong({ ...sources, masters: [leader] }, subnets.flatMap(sampleOf));
+  const cutOff = subnets.flatMap((subnet) =>
+    sampleOf(subnet).every((agent) => dead.has(agent)) ? subnet : subnet.filter((agent) => dead.has(agent)),
+  );
+  return { tried: [...dead], estimate: cutOff.length };
 }
 
 /** Sentences about the two directions between one agent and the master. */

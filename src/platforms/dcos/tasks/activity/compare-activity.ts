@@ -51,18 +51,41 @@ export function expectedAfter(
 ): AgentsAndFrameworks {
   if (last === null || !isSameTerm(last, now)) return expected;
   const [before, after] = [activityIn(last), activityIn(now)];
-  const [listedBefore, listed] = [namesIn(last), namesIn(now)];
+  const listedBefore = namesIn(last);
   const hasGivenUp = now.leader.unreachableAgents > last.leader.unreachableAgents || now.leader.removals > 0;
-  const left = new Set(
-    [...(hasGivenUp ? [] : before.agents), ...before.frameworks.map(({ id }) => id)].filter(
-      (name) => !listed.has(name),
-    ),
-  );
-  const agents = [...expected.agents, ...after.agents.filter((agent) => !listedBefore.has(agent))];
-  const frameworks = [...expected.frameworks, ...after.frameworks].filter(({ id }) => !left.has(id));
+  const left = omittedBy(now, [
+    ...(hasGivenUp ? [] : before.agents),
+    ...before.frameworks.map(({ id }) => id),
+  ]);
+  const agents = new Set([...expected.agents, ...after.agents.filter((agent) => !listedBefore.has(agent))]);
+  const frameworks = new Map([...expected.frameworks, ...after.frameworks].map((one) => [one.id, one]));
+  return withoutNames({ agents: [...agents], frameworks: [...frameworks.values()] }, left);
+}
+
+/**
+ * Those of `before` that can have left in order while this process did not watch: frameworks that no agent has reported a task of,
+ * and agents that are gone although Mesos has given none up.
+ */
+export function perhapsLeft(before: AgentsAndFrameworks, lists: LeaderLists): readonly string[] {
+  const hasLostNone =
+    lists.leader.unreachableAgents === 0 && lists.agents.length > 0 && awaitedIn(lists).length === 0;
+  return omittedBy(lists, [...(hasLostNone ? before.agents : []), ...before.frameworks.map(({ id }) => id)]);
+}
+
+/** `names` are agents, and ids of frameworks. */
+export function omittedBy(lists: LeaderLists, names: readonly string[]): readonly string[] {
+  const listed = namesIn(lists);
+  return names.filter((name) => !listed.has(name));
+}
+
+export function withoutNames(
+  { agents, frameworks }: AgentsAndFrameworks,
+  names: readonly string[],
+): AgentsAndFrameworks {
+  const left = new Set(names);
   return {
-    agents: [...new Set(agents)].filter((agent) => !left.has(agent)),
-    frameworks: [...new Map(frameworks.map((framework) => [framework.id, framework])).values()],
+    agents: agents.filter((agent) => !left.has(agent)),
+    frameworks: frameworks.filter(({ id }) => !left.has(id)),
   };
 }
 

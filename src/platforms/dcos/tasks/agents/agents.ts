@@ -8,7 +8,7 @@ import type { MesosAccess } from '../../observe/services/mesos-access.js';
 import { ActivityWatch } from '../activity/activity-watch.js';
 import { goOnAnyway } from '../activity/activity-wording.js';
 import { agentLogOfTask } from './agent-log.js';
-import { leaderEntries } from './leader-entries.js';
+import { leaderQuestions } from './leader-questions.js';
 import { type JudgeActivity, type RoundPlace, runRound } from './round.js';
 
 interface RoundOrder {
@@ -51,8 +51,8 @@ export function agentsTask(
         const verdict = await watch.judge({ ...sources, elapsedMs }, outputs.mesosBefore, { isExcused });
         return 'remedy' in verdict ? { ...verdict, remedy: `${verdict.remedy}. ${goOnAnyway}` } : verdict;
       };
-      const entryOf = leaderEntries(sources, elapsedMs);
-      const round = { ...sources, target, entryOf, judgeActivity, context: { ...context, agentLog } };
+      const questions = leaderQuestions(sources, elapsedMs);
+      const round = { ...sources, ...questions, target, judgeActivity, context: { ...context, agentLog } };
       last = await runRound(round, agentLog.known(), kind === 'last' ? { kind } : { kind, run: context.run });
       return last.outcome;
     },

@@ -19,7 +19,7 @@ import type { AgentTarget } from './agent-host.js';
 import { agentScript } from './agent-script.js';
 import { findEndingTasks } from './ending-tasks.js';
 import { activeAmong, addressesOf, downIn, readInventory } from './inventory.js';
-import { leaderEntries } from './leader-entries.js';
+import { leaderQuestions } from './leader-questions.js';
 import { inspectAgents, type JudgeActivity, runRound } from './round.js';
 import type { AgentRound } from './update-agent.js';
 
@@ -52,7 +52,7 @@ export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<Or
     ...sources,
     target,
     context,
-    entryOf: leaderEntries(sources, context.elapsedMs),
+    ...leaderQuestions(sources, context.elapsedMs),
   });
   return ok({
     ...running,

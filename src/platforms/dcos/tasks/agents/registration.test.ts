@@ -53,6 +53,15 @@ test('the round waits for a late registration, and accepts a drained agent', asy
   expect((await fleet.round())?.outcome).toEqual({ kind: 'done', evidence: ['2 of 2 agents done'] });
 });
 
+test('a new entry is not enough if the leader does not reach the agent', async () => {
+  const fleet = new SimulatedAgents(5);
+  const { address } = fleet.set(3, { trouble: 'hidden' });
+  expect((await fleet.round())?.outcome.kind).toBe('failed');
+  expect(fleet.results.filter(({ result }) => result !== 'done')).toMatchObject([
+    { agent: address, seen: expect.stringContaining('5051') as string },
+  ]);
+});
+
 test('an inspection asks the leader too', async () => {
   const fleet = new SimulatedAgents(3);
   for (const agent of fleet.all) agent.isUpdated = true;

@@ -16,7 +16,7 @@ import { type AgentBefore, beforeSchema, isWhole, judgeTasks, type Losses } from
 import { endingTaskWords } from './ending-tasks.js';
 import type { FailingApps } from './failing-apps.js';
 import { agentReach, type AgentSources } from './inventory.js';
-import type { EntryOf, LeaderEntry } from './leader-entries.js';
+import type { LeaderEntry, LeaderQuestions } from './leader-questions.js';
 import {
   agentLogRemedy,
   type AgentStart,
@@ -28,10 +28,9 @@ import {
 } from './registration.js';
 import type { TaskConsent } from './task-consent.js';
 
-export interface AgentRound extends AgentSources {
+export interface AgentRound extends AgentSources, LeaderQuestions {
   readonly target: AgentTarget;
   readonly context: AgentsContext;
-  readonly entryOf: EntryOf;
 }
 
 /** What the update of one agent gets from its round. */
@@ -202,7 +201,7 @@ async function awaitHealth(
 
 /** Null: the leader has registered the agent's present process. `leader` is null if none was read. */
 async function lackOfRegistration(
-  { entryOf }: AgentRound,
+  { entryOf, isCutOff }: AgentRound,
   { address, agentId }: AgentHost,
   mesos: AgentReading,
   former?: Former,
@@ -213,7 +212,11 @@ async function lackOfRegistration(
     return { result: plainResult(address, 'unknown', seen, 'check that a Mesos master leads'), leader: null };
   }
   const { leader, entry } = listed;
-  const fault = registrationFault(registrationOf(entry, startSince(former, mesos, leader)), leader);
+  const fault =
+    registrationFault(registrationOf(entry, startSince(former, mesos, leader)), leader) ??
+    ((await isCutOff(leader, address))
+      ? `the Mesos leader ${leader} lists it, but does not reach its port 5051`
+      : null);
   if (fault === null) return null;
   const remedy = `${openAgentPorts(leader)}, at once: Mesos gives up a silent agent after 5 minutes. If no firewall is the cause, ${agentLogRemedy}`;
   return { result: plainResult(address, 'failed', fault, remedy), leader };

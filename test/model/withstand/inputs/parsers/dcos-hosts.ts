@@ -42,6 +42,7 @@ function roundWith(text: string): AgentRound {
     cluster: { ...testCluster, agents: { private: [], public: [] } },
     access: { clientThrough: () => ask, loginFailure: () => Promise.resolve(null) },
     masters: ['a'],
+    isCutOff: async () => false,
     entryOf: async (id) => ({
       kind: 'read',
       leader: 'a',

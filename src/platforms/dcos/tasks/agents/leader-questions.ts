@@ -2,7 +2,7 @@
 
 import { findMesosLeader, type ListedAgent, queryAgentList } from '../../../../clients/mesos-inventory.js';
 import type { Address } from '../../../../model/ensemble.js';
-import type { AgentSources } from './inventory.js';
+import { type AgentSources, deadAmong } from './inventory.js';
 
 type Unread = { readonly kind: 'unread'; readonly reason: string };
 type Entries =
@@ -12,13 +12,44 @@ type Entries =
 export type LeaderEntry =
   { readonly kind: 'read'; readonly leader: Address; readonly entry: ListedAgent | undefined } | Unread;
 
-/** Never rejects. */
-export type EntryOf = (agentId: string) => Promise<LeaderEntry>;
+/** Neither function rejects. */
+export interface LeaderQuestions {
+  readonly entryOf: (agentId: string) => Promise<LeaderEntry>;
+  /**
+   * Whether the leader's host fails to connect to the agent. The leader lists an agent as active once it hears from it,
+   * although its own messages do not arrive (`_reregisterSlave` of Mesos).
+   */
+  readonly isCutOff: (leader: Address, agent: Address) => Promise<boolean>;
+}
+
+export function leaderQuestions(sources: AgentSources, elapsedMs: () => number): LeaderQuestions {
+  return { entryOf: leaderEntries(sources, elapsedMs), isCutOff: cutOffInBatches(sources) };
+}
+
+/** One script runs at a time, for all agents that have waited for it. */
+function cutOffInBatches(sources: AgentSources): LeaderQuestions['isCutOff'] {
+  let last: Promise<ReadonlySet<Address>> = Promise.resolve(new Set());
+  let waiting: { readonly leader: Address; readonly agents: Address[] } | null = null;
+  return async (leader, agent) => {
+    if (waiting?.leader === leader) waiting.agents.push(agent);
+    else {
+      const batch = (waiting = { leader, agents: [agent] });
+      last = last.then(() => {
+        if (waiting === batch) waiting = null;
+        return deadAmong({ ...sources, masters: [leader] }, batch.agents);
+      });
+    }
+    return (await last).has(agent);
+  };
+}
 
 /** Mesos 1.2 always sends all agents. Such an answer serves all questions for this long. */
 const sharedMs = 2000;
 
-export function leaderEntries({ access, masters, signal }: AgentSources, elapsedMs: () => number): EntryOf {
+function leaderEntries(
+  { access, masters, signal }: AgentSources,
+  elapsedMs: () => number,
+): LeaderQuestions['entryOf'] {
   const options = { timeoutMs: 10_000, signal, ask: access.clientThrough(masters) };
   let search: ReturnType<typeof findMesosLeader> | null = null;
   let shared: { readonly entries: Promise<Entries>; readonly id: string; untilMs: number } | null = null;
