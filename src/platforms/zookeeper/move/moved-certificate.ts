@@ -23,10 +23,11 @@ export async function movedCertificateFault(
   const observed = await observeHost(hosts, to.host);
   if (observed.kind === 'observed' && !isSettingOn(observed, 'sslQuorum')) return null;
   const reach = clientReach(hosts.cluster);
-  const service = await observeService(to.host, reach.clientPort(to.host), {
+  const answer = await observeService(reach.dial(to.host), reach.clientPort(to.host), {
     signal: hosts.signal,
     access: reach.access,
   });
+  const service = { ...answer, address: to.host };
   const seed = observed.kind === 'unknown' ? observed : await readPlainMember(hosts, service, observed, {});
   if (seed.kind === 'unknown')
     return hostHint(to.host, `has certificates that were not checked: ${seed.reason}`, 'check them by hand');
