@@ -17,6 +17,7 @@ import {
   failureLines,
   nextCommands,
 } from '../../output/status/failure-text.js';
+import { isLatestStageFinal } from '../../engine/journal/final-stage.js';
 import { hasRunProcess, openRunCommands, openRunWords } from '../../output/status/open-run.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
@@ -86,7 +87,11 @@ function valuesToCommit({ tasks }: RunState): readonly string[] {
 }
 
 function withHeldPods(state: RunState): ContinuableRun {
-  return { ...continuable(state), held: heldBeforeInstall(state) };
+  return {
+    ...continuable(state),
+    ...(isLatestStageFinal(state) && { canRollBack: false }),
+    held: heldBeforeInstall(state),
+  };
 }
 
 /** Prints how the run has ended, with the next commands, and returns the exit status. */

@@ -5,6 +5,7 @@ import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-mod
 import { stageChange } from '../../planner/wording.js';
 import type { Task } from '../contract/task.js';
 import type { TaskKind } from '../contract/task-kinds.js';
+import { isLatestStageFinal } from '../journal/final-stage.js';
 
 const trials = trialsFolder();
 
@@ -60,6 +61,7 @@ describe('a rollback', () => {
   test('undoes a stage whose steps are done, while its later tasks are open', async () => {
     const { trial } = await failingAt('1.certificates');
     expect(await trial.start()).toMatchObject({ kind: 'stopped', failure: { code: 'certificates' } });
+    expect(isLatestStageFinal(await trial.state())).toBe(false);
     const reached = (await trial.state()).stages.at(-1)?.endedAt;
     expect(reached).not.toBeNull();
     expect(await trial.rollback()).toMatchObject({ kind: 'finished' });
@@ -73,6 +75,7 @@ describe('a rollback', () => {
   test('has nothing to undo after the old member was decommissioned', async () => {
     const { trial } = await failingAt('1.decommission');
     expect(await trial.start()).toMatchObject({ kind: 'stopped', failure: { code: 'decommission' } });
+    expect(isLatestStageFinal(await trial.state())).toBe(true);
     expect(await trial.rollback()).toMatchObject({ kind: 'nothing-to-undo' });
   });
 

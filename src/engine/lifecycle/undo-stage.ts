@@ -15,7 +15,6 @@ import {
   plainRestarts,
   restartFactsOf,
   type RollingWork,
-  rollingWorkOf,
   stageOf,
   type StageWork,
   workOf,
@@ -23,7 +22,7 @@ import {
 import { stampOf } from '../contract/action.js';
 import type { Failure } from '../contract/failure.js';
 import { offer } from '../contract/next-command.js';
-import { taskTraits } from '../contract/task-kinds.js';
+import { isLatestStageFinal } from '../journal/final-stage.js';
 import {
   begunStage,
   hostsOfOpenSteps,
@@ -270,9 +269,7 @@ function stageToUndo(state: RunState, scope: Scope): Stage | undefined {
   const tasksAfter = tasksOf(state, number).filter(({ startedAt }) => startedAt >= endedAt);
   const isInScope =
     scope === 'finished' ? state.verifiedWrites === null : tasksAfter.some(({ done }) => done === null);
-  // A restart removes no member, so none of its tasks is final.
-  const isFinal = rollingWorkOf(stage) === null && tasksAfter.some(({ kind }) => taskTraits[kind].final);
-  return isInScope && !isFinal ? stage : undefined;
+  return isInScope && !isLatestStageFinal(state) ? stage : undefined;
 }
 
 function tasksOf({ tasks }: RunState, stage: number): readonly TaskState[] {

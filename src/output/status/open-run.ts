@@ -1,6 +1,7 @@
 // What an unfinished run does, and the commands that lead on. `status`, `runs` and a refused `apply` all use this.
 
 import * as z from 'zod';
+import { isLatestStageFinal } from '../../engine/journal/final-stage.js';
 import { offeredCommandSchema } from '../../engine/contract/lost-member-schemas.js';
 import { type OfferedCommand, spell } from '../../engine/contract/next-command.js';
 import { isOver, type RunState } from '../../engine/journal/run-state.js';
@@ -14,7 +15,7 @@ export const openRunSchema = z
   .object({
     run: z.string(),
     isRecovery: z.boolean(),
-    /** Only for a recovery: whether it has not begun to stop the servers. */
+    /** False once a recovery has begun to stop the servers, or a stage is final. Absent: true, except for a recovery. */
     canRollBack: z.boolean().optional(),
   })
   .and(
@@ -46,7 +47,9 @@ export type OpenRun = z.infer<typeof openRunSchema>;
 export function openRunOf(journal: RunState, hasProcess: boolean): OpenRun | null {
   const { run, status, failure, approvals, plan } = journal;
   const about =
-    recoveryOf(plan) === null ? { run, isRecovery: false } : { ...continuable(journal), isRecovery: true };
+    recoveryOf(plan) === null
+      ? { run, isRecovery: false, ...(isLatestStageFinal(journal) && { canRollBack: false }) }
+      : { ...continuable(journal), isRecovery: true };
   if (isOver(journal)) return null;
   if (status === 'stopped' && failure !== null)
     return { ...about, state: status, reason: failure.message, commands: failure.commands ?? [] };
