@@ -71,7 +71,7 @@ function backupNeeds(plan: Plan): readonly Need[] {
   return [
     {
       when: 'before the run',
-      what: `${backup.purpose}: \`${backup.command}\`, in the folder of the cluster file.`,
+      what: `Save ZooKeeper’s data: \`${backup.command}\`.`,
     },
   ];
 }
