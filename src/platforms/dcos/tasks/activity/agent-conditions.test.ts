@@ -43,7 +43,7 @@ function gate() {
     gate: Symbol('gate'),
     ignored: [],
     outputs: { knownAgents: agents, mesosBefore: { agents, frameworks: [], tasks: 0 } },
-    expectation: { serving, startedEmpty: [added] },
+    expectation: { serving, running: serving, startedEmpty: [added] },
     platformConditions: [{ code: 'mesos-leader', state: 'pass', mesosLeader: 'elected' }],
   };
   const sample = (changes: Partial<RunGateMoment> = {}) => {

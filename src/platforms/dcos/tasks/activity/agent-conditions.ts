@@ -62,13 +62,14 @@ export function agentConditions(
   };
   return async (moment) => {
     const { expectation, platformConditions, outputs, stage, signal, elapsedMs, sleep } = moment;
-    const { serving, startedEmpty = [] } = expectation;
+    const { serving, running, startedEmpty = [] } = expectation;
     // Without a Mesos leader, only further steps help. While it is about to return, the gate is closed anyway.
     const works =
       platformConditions.some(({ code, state }) => code === 'mesos-leader' && state === 'pass') &&
       platformConditions.some(({ mesosLeader }) => mesosLeader === 'elected');
     if (!works || serving.length === 0 || moment.ignored.includes('clients')) return [];
-    const masters = serving.toSorted(
+    // The former masters come first, because they show whether an agent is down or behind a firewall.
+    const masters = running.toSorted(
       (a, b) => Number(startedEmpty.includes(a)) - Number(startedEmpty.includes(b)),
     );
     const sources = { ...hosts, access, masters, signal, elapsedMs, sleep, withoutLogin };

@@ -8,7 +8,7 @@
 entry_time() {
   eval "set -- $wanted_masters"
   for master do
-    entries=$(curl -s --connect-timeout 3 -m 60 "http://$master:5050/slaves?slave_id=$agent_id" | active_entries) ||
+    entries=$(curl -s --connect-timeout 3 -m 60 "http://$master:5050/slaves?slave_id=$agent_id" | active_entries slaves) ||
       continue
     printf '%s\n' "$entries" | awk -v id="$agent_id" '$1 == id { print $2 }'
     return
