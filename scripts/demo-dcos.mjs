@@ -41,7 +41,7 @@ if (process.platform !== 'linux' || process.getuid?.() !== 0) {
 const purpose = isReal ? 'real-mesos-demo' : 'demo';
 const debian = missingDebianPackages(purpose);
 say(
-  'This demo replaces one of three DC/OS masters and updates the agents, in about 4 minutes.',
+  'This demo replaces one of three DC/OS masters and updates the agents, in 2 to 4 minutes.',
   'It needs root: the hosts are containers on this machine, in a network of their own. It deletes them, also after Ctrl-C.',
   '',
   `  Real:      Succession, ZooKeeper, systemd, SSH${isReal ? ', Mesos 1.4.3, and tasks of our own framework' : ''}`,
