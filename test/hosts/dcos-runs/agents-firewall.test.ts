@@ -56,7 +56,10 @@ describe.skipIf(whyNoHosts() !== null)('three masters with real Mesos and tasks'
       expect(stopped.failure?.code).toBe('agents');
       expect(stopped.stages[0]?.steps.at(-1)).toMatchObject({ kind: 'install', host: added });
       await lab.on(added, noFirewall);
-      const loop = await startFramework(lab, agents, { count: 3, command: 'sleep 12; exit 1' });
+      const loop = await startFramework(lab, agents, {
+        count: 5,
+        command: 'sleep $(shuf -i 6-14 -n 1); exit 1',
+      });
       const { tasks } = await reportOf(0, 'resume');
       await loop.stop();
       expect(tasks.find(({ kind }) => kind === 'agents')?.evidence.join()).toContain('were failing before');

@@ -102,6 +102,8 @@ describe.skipIf(whyNoHosts() !== null)('recover on DC/OS', () => {
       config: { mesos_master_work_dir: '/var/mesos' },
     });
     const ids = await clusterIds(lab, three);
+    // The lab can be up before the stand-in for Mesos has its logs.
+    await expect.poll(() => agentIds(lab, a), patiently).toHaveLength(1);
     await Promise.all([b, c].map((master) => lab.order('kill', master)));
     expect((await lab.cli('status')).out).toMatch(/succession recover (?!.*--gone)/);
     expect((await lab.cli('recover', '--dry-run')).err).toContain('host-unknown');
