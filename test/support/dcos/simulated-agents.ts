@@ -65,6 +65,7 @@ export class SimulatedAgents {
   readonly atWork = new Set<SimulatedAgent>();
   nowMs = 0;
   hasLeader = true;
+  hasLoginToLeader = true;
   leader = masters[1];
   electedAtMs = -3_600_000;
   frameworks = [{ id: 'f-0', name: 'marathon', active: true }];
@@ -232,6 +233,7 @@ export class SimulatedAgents {
 
   readonly #run = async (host: string, command: string, options: CommandOptions): Promise<CommandResult> => {
     const agent = this.#byAddress.get(host);
+    if (host === this.leader && !this.hasLoginToLeader) return { kind: 'unknown', reason: 'no login' };
     if (agent === undefined) {
       const lines = command.includes('dcos-history')
         ? this.all.filter(({ listed }) => listed === 'history').map(({ address }) => `agent=${address}`)

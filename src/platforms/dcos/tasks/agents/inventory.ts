@@ -226,10 +226,20 @@ export async function deadAmong(
   sources: AgentSources,
   silent: readonly Address[],
 ): Promise<ReadonlySet<Address>> {
-  const options = { stdin: silent.join('\n'), timeoutMs: 30_000 + silent.length * 200 };
   for (const master of silent.length === 0 ? [] : sources.masters) {
-    const answer = await runHostScript(sources, master, deadAgentsScript, options);
-    if (answer.kind === 'answered') return new Set(valuesIn(answer, 'dead'));
+    const unreached = await unreachedFrom(sources, master, silent);
+    if (!('reason' in unreached)) return unreached;
   }
   return new Set();
+}
+
+/** The agents whose Mesos port `master` does not reach, or why it has not tried. */
+export async function unreachedFrom(
+  hosts: HostReach,
+  master: Address,
+  agents: readonly Address[],
+): Promise<ReadonlySet<Address> | { readonly reason: string }> {
+  const options = { stdin: agents.join('\n'), timeoutMs: 30_000 + agents.length * 200 };
+  const answer = await runHostScript(hosts, master, deadAgentsScript, options);
+  return answer.kind === 'answered' ? new Set(valuesIn(answer, 'dead')) : answer;
 }

@@ -2,7 +2,7 @@
 
 import { findMesosLeader, type ListedAgent, queryAgentList } from '../../../../clients/mesos-inventory.js';
 import type { Address } from '../../../../model/ensemble.js';
-import { type AgentSources, deadAmong } from './inventory.js';
+import { type AgentSources, unreachedFrom } from './inventory.js';
 
 type Unread = { readonly kind: 'unread'; readonly reason: string };
 type Entries =
@@ -19,7 +19,7 @@ export interface LeaderQuestions {
    * Whether the leader's host fails to connect to the agent. The leader lists an agent as active once it hears from it,
    * although its own messages do not arrive (`_reregisterSlave` of Mesos).
    */
-  readonly isCutOff: (leader: Address, agent: Address) => Promise<boolean>;
+  readonly isCutOff: (leader: Address, agent: Address) => Promise<boolean | Unread>;
 }
 
 export function leaderQuestions(sources: AgentSources, elapsedMs: () => number): LeaderQuestions {
@@ -28,7 +28,7 @@ export function leaderQuestions(sources: AgentSources, elapsedMs: () => number):
 
 /** One script runs at a time, for all agents that have waited for it. */
 function cutOffInBatches(sources: AgentSources): LeaderQuestions['isCutOff'] {
-  let last: Promise<ReadonlySet<Address>> = Promise.resolve(new Set());
+  let last: ReturnType<typeof unreachedFrom> = Promise.resolve(new Set<Address>());
   let waiting: { readonly leader: Address; readonly agents: Address[] } | null = null;
   return async (leader, agent) => {
     if (waiting?.leader === leader) waiting.agents.push(agent);
@@ -36,10 +36,11 @@ function cutOffInBatches(sources: AgentSources): LeaderQuestions['isCutOff'] {
       const batch = (waiting = { leader, agents: [agent] });
       last = last.then(() => {
         if (waiting === batch) waiting = null;
-        return deadAmong({ ...sources, masters: [leader] }, batch.agents);
+        return unreachedFrom(sources, leader, batch.agents);
       });
     }
-    return (await last).has(agent);
+    const unreached = await last;
+    return 'reason' in unreached ? { kind: 'unread', reason: unreached.reason } : unreached.has(agent);
   };
 }
 

@@ -62,6 +62,14 @@ test('a new entry is not enough if the leader does not reach the agent', async (
   ]);
 });
 
+test('an agent is not done until the leader has tried its port', async () => {
+  const fleet = Object.assign(new SimulatedAgents(2), { hasLoginToLeader: false });
+  expect((await fleet.round())?.outcome.kind).toBe('failed');
+  expect([fleet.results[0]?.result, updated(fleet)]).toEqual(['unknown', [true, false]]);
+  fleet.hasLoginToLeader = true;
+  expect((await fleet.round())?.outcome.kind).toBe('done');
+});
+
 test('an inspection asks the leader too', async () => {
   const fleet = new SimulatedAgents(3);
   for (const agent of fleet.all) agent.isUpdated = true;

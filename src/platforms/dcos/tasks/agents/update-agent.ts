@@ -212,11 +212,13 @@ async function lackOfRegistration(
     return { result: plainResult(address, 'unknown', seen, 'check that a Mesos master leads'), leader: null };
   }
   const { leader, entry } = listed;
-  const fault =
-    registrationFault(registrationOf(entry, startSince(former, mesos, leader)), leader) ??
-    ((await isCutOff(leader, address))
-      ? `the Mesos leader ${leader} lists it, but does not reach its port 5051`
-      : null);
+  const ofEntry = registrationFault(registrationOf(entry, startSince(former, mesos, leader)), leader);
+  const cutOff = ofEntry === null && (await isCutOff(leader, address));
+  if (typeof cutOff !== 'boolean') {
+    const seen = `it is not known whether the Mesos leader ${leader} reaches it: ${cutOff.reason}`;
+    return { result: plainResult(address, 'unknown', seen, `check that ${leader} answers over SSH`), leader };
+  }
+  const fault = cutOff ? `the Mesos leader ${leader} lists it, but does not reach its port 5051` : ofEntry;
   if (fault === null) return null;
   const remedy = `${openAgentPorts(leader)}, at once: Mesos gives up a silent agent after 5 minutes. If no firewall is the cause, ${agentLogRemedy}`;
   return { result: plainResult(address, 'failed', fault, remedy), leader };
