@@ -16,7 +16,7 @@ const programs = {
   main: 'src/cli/main.ts',
   index: 'src/index.ts',
   'proving-thread': 'src/operations/proof/thread-program.ts',
-  'kerberos-program': 'src/servers/access/kerberos-program.ts',
+  'kerberos-program': 'src/servers/host/access/kerberos-program.ts',
   'lab-daemon': 'src/lab/processes/daemon.ts',
 };
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 
-const folder = join(import.meta.dirname, '../src/servers/java');
+const folder = join(import.meta.dirname, '../src/servers/storage/java');
 export const javaPrograms = [
   { name: 'CheckFiles', path: join(folder, 'check-files-class.ts'), constant: 'checkFilesClass' },
   { name: 'ScanData', path: join(folder, 'scan-data-class.ts'), constant: 'scanDataClass' },

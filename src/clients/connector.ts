@@ -1,4 +1,4 @@
-// How this machine connects to a TCP port of a host. Direct connections are here; `servers/connections/` adds
+// How this machine connects to a TCP port of a host. Direct connections are here; `servers/host/connections/` adds
 // tunnels.
 
 import { connect } from 'node:net';

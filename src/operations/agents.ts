@@ -20,7 +20,7 @@ import type {
 } from '../platforms/contract/cluster-agents.js';
 import { endingLines } from '../platforms/dcos/tasks/agents/ending-tasks.js';
 import type { LiveCluster } from '../platforms/contract/live-cluster.js';
-import { zookeeperLock } from '../servers/nodes/cluster-lock.js';
+import { zookeeperLock } from '../servers/actions/znodes/cluster-lock.js';
 import { pause } from '../remote/pause.js';
 import { within } from './cluster/cluster.js';
 import { historyOfCluster, identityOf } from './cluster/cluster-runs.js';

@@ -8,7 +8,7 @@ import { withClusterFile } from '../engine/contract/member-checks.js';
 import { spell } from '../engine/contract/next-command.js';
 import { capital } from '../model/wording.js';
 import type { SavedBackup } from '../output/recovery/backup-document.js';
-import type { ArchiveOutput, NoBackup } from '../servers/archive/take-backup.js';
+import type { ArchiveOutput, NoBackup } from '../servers/backup/create/take-backup.js';
 import { backupWarnings } from './backup/backup-warnings.js';
 import { intoNewFile, intoStream } from './backup/archive-output.js';
 import { clusterFile, readClusterInOutage } from './cluster/cluster-file.js';
@@ -65,7 +65,7 @@ async function copyCluster(
     members: cluster.ensemble.map(({ address }) => cluster.placeOf(address)),
   } as const;
   // Other users of the library do not load the code for tar.
-  const { takeBackup } = await import('../servers/archive/take-backup.js');
+  const { takeBackup } = await import('../servers/backup/create/take-backup.js');
   const end = await takeBackup({ site: cluster.disks(signal), about, output, say, warn });
   if (end.kind !== 'written') {
     refuseIfAborted(signal);

@@ -2,8 +2,8 @@ import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { noticeSamples } from '../../test/support/log-samples.js';
 import { decodedPieces } from '../cluster-file/decoded-text.js';
-import { knownErrorIn } from '../servers/examine/causes.js';
-import { knownMessages, messageTable } from '../servers/examine/known-messages.js';
+import { knownErrorIn } from '../servers/checks/logs/why-not-serving.js';
+import { knownMessages, messageTable } from '../servers/checks/logs/known-messages.js';
 import { explainLog, explainPasted } from './explain-log.js';
 
 const time = '2024-05-01 03:00:00,123';

@@ -10,8 +10,8 @@ import {
   type LogNotice,
   type MemberNames,
   messageTable,
-} from '../servers/examine/known-messages.js';
-import { type LogEntry, readLogEntries } from '../servers/examine/log-entries.js';
+} from '../servers/checks/logs/known-messages.js';
+import { type LogEntry, readLogEntries } from '../servers/checks/logs/log-entries.js';
 
 const anyMember: MemberNames = {
   address: 'HOST',

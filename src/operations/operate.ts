@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { schemaFaultWords, schemaFaults } from '../model/schema-faults.js';
 import { joinLines } from '../model/visible.js';
 import { plainPalette } from '../output/text/palette.js';
-import { type TunnelNotice, withConnections } from '../servers/connections/connections.js';
+import { type TunnelNotice, withConnections } from '../servers/host/connections/connections.js';
 import { withLimit } from '../time/limit.js';
 import { problemLines, problemOf } from './explain-problem.js';
 import { checkOperator, withGuardedEvents } from './guard-operator.js';

@@ -4,12 +4,17 @@ import * as z from 'zod';
 import { shellWord } from '../model/shell-word.js';
 import type { BackupVerification } from '../output/recovery/backup-verification.js';
 import { isUsable } from '../planner/recovery/choose-disk.js';
-import { type BroughtDisk, type BroughtStream, broughtDisk } from '../servers/brought/brought-disk.js';
-import { readZnodeHistory } from '../servers/brought/znode-history.js';
-import { type DiskContent, partBytes } from '../servers/disk/disk-content.js';
-import { countingOpen, readDisk, readingProgress, unknownBecause } from '../servers/disk/read-disk.js';
-import { compareSnapshotDigest, withSnapshotDigest } from '../servers/tree/snapshot-digest.js';
-import { readTree } from '../servers/tree/read-tree.js';
+import { type BroughtDisk, type BroughtStream, broughtDisk } from '../servers/backup/open/local-backup.js';
+import { readZnodeHistory } from '../servers/backup/open/find-znode-count-drop.js';
+import { type DiskContent, partBytes } from '../servers/storage/disk/disk-content.js';
+import {
+  countingOpen,
+  readDisk,
+  readingProgress,
+  unknownBecause,
+} from '../servers/storage/disk/read-disk.js';
+import { compareSnapshotDigest, withSnapshotDigest } from '../servers/storage/tree/snapshot-digest.js';
+import { readTree } from '../servers/storage/tree/read-tree.js';
 import { fallWarning, uncountedWarning, wayBackFrom } from './backup/backup-warnings.js';
 import { type OperationContext, lineSchema, commonFields, operate } from './operate.js';
 import type { Operator } from './operator.js';

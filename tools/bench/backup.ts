@@ -13,7 +13,7 @@ import { savedBackupSchema } from '../../src/output/recovery/backup-document.js'
 import { renderClusterFile } from '../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { clientReach, viewOf } from '../../src/platforms/zookeeper/observe/host-view.js';
 import { quote } from '../../src/remote/quote.js';
-import { sizeOf } from '../../src/servers/disk/disk-files.js';
+import { sizeOf } from '../../src/servers/storage/disk/disk-files.js';
 import { type TestLab, testLab } from '../../test/support/zookeeper/lab.js';
 import { testSshd } from '../../test/support/zookeeper/ssh-server.js';
 import { sleep } from './measure.js';

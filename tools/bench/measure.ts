@@ -24,7 +24,7 @@ import { startRun } from '../../src/engine/lifecycle/lifecycle.js';
 import { settingsFor, withSyncTime } from '../../src/engine/contract/settings.js';
 import { leadersOf, observeServices } from '../../src/engine/observe/cluster-snapshot.js';
 import { withProver } from '../../src/operations/proof/prove-ahead.js';
-import { zookeeperWriteProbe } from '../../src/servers/nodes/probe-nodes.js';
+import { zookeeperWriteProbe } from '../../src/servers/actions/znodes/write-probe-znodes.js';
 
 /** One change of one ensemble. */
 export interface Scenario {

@@ -30,8 +30,8 @@ const claim: Change = ['\nrequire_claim', '\n:'];
 
 export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = {
   'quoted-keep': [
-    ...noticedBy('servers/keep/shell/set-aside.test.ts', {
-      'servers/keep/shell/set-aside.sh': [
+    ...noticedBy('servers/storage/retention/shell/keep-or-delete.test.ts', {
+      'servers/storage/retention/shell/keep-or-delete.sh': [
         ['if has_data &&', 'if false && has_data &&'],
         ['[ "$1" != "$kept_name" ]', '[ -z "$1" ]'],
         ["'%n %s %y'", "'%n %s %Y'"],
@@ -43,16 +43,16 @@ export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = 
       ],
       'servers/host/shell/server.sh': [['"$data/version-2"/* "$log/version-2"/*', '"$data/version-2"/*']],
     }),
-    ...noticedBy('servers/keep/set-aside.test.ts', {
-      'servers/keep/shell/set-aside.sh': [
+    ...noticedBy('servers/storage/retention/keep-or-delete.test.ts', {
+      'servers/storage/retention/shell/keep-or-delete.sh': [
         ['if [ "$3" = link ]; then link_files', 'if true; then link_files'],
         ['[ -d "$kept" ] && [ "$3" = link ]', '[ -d "$kept" ]'],
         ['touch "$2/$kept_mark"'],
       ],
-      'servers/keep/shell/keep-files.sh': [['keep_disk "$disk" "$how"']],
+      'servers/storage/retention/shell/keep-files.sh': [['keep_disk "$disk" "$how"']],
     }),
-    ...noticedBy('servers/keep/guard-disk.test.ts', {
-      'servers/keep/guard-disk.ts': [
+    ...noticedBy('servers/storage/retention/keep-before-change.test.ts', {
+      'servers/storage/retention/keep-before-change.ts': [
         ["keep: 'start'", 'keep: null'],
         [
           "await disks.record(fate.kept);\n      return act('');",
@@ -60,8 +60,8 @@ export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = 
         ],
       ],
     }),
-    ...noticedBy('servers/keep/disk-fate.test.ts', {
-      'servers/keep/disk-fate.ts': [
+    ...noticedBy('servers/storage/retention/decide-retention.test.ts', {
+      'servers/storage/retention/decide-retention.ts': [
         ["answer.kind === 'contained' &&", "answer.kind !== 'other-history' &&"],
         ["&& givenUp === ''", "&& givenUp === 'never'"],
       ],
@@ -139,7 +139,7 @@ export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = 
         ['remaining.slice(0, -1)', 'remaining'],
         ['if (backups.length > 0)', 'if (true)'],
       ],
-      'servers/disk/shell/backups.sh': [
+      'servers/storage/copies/shell/backups.sh': [
         ['"$1/$kept_mark" "$2/$kept_mark" ', ''],
         [' "$1/zoo.cfg"', ''],
         [' "$1/version-2/currentEpoch"', ''],
@@ -195,31 +195,31 @@ export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = 
       [`${dcos}/recovery/shell/replace-replica.sh`]: [claim, ['require_voters_down'], ['fail copy-differs']],
       [`${dcos}/shell/lib/start-units.sh`]: [['fail logs-in-use']],
     }),
-    ...noticedBy('servers/recovery/find-source.test.ts', {
-      'servers/recovery/find-source.ts': [["kind === 'other-history'", "kind === 'unknown'"]],
+    ...noticedBy('servers/recovery/source/find-source.test.ts', {
+      'servers/recovery/source/find-source.ts': [["kind === 'other-history'", "kind === 'unknown'"]],
     }),
-    ...noticedBy('servers/recovery/copy-data.test.ts', {
-      'servers/recovery/copy-data.ts': [
+    ...noticedBy('servers/recovery/copy/copy-data.test.ts', {
+      'servers/recovery/copy/copy-data.ts': [
         ["facts?.integrity?.kind === 'damaged'", 'false'],
         ['facts?.last.zxid !== source.last.zxid ||', 'facts === null ||'],
         ['facts.last.at !== source.last.at', 'false'],
         ["'backup' ? source.run : kept", "'backup' ? source.run : null"],
       ],
     }),
-    ...noticedBy('servers/recovery/compare-disks.test.ts', {
-      'servers/recovery/compare-disks.ts': [
+    ...noticedBy('servers/recovery/source/compare-disks.test.ts', {
+      'servers/recovery/source/compare-disks.ts': [
         ['Math.max(highestEpoch', 'Math.min(highestEpoch'],
         ["if (verdict.kind === 'changed')", 'if (false)'],
       ],
     }),
-    ...noticedBy('servers/brought/brought-disk.test.ts', {
-      'servers/brought/check-manifest.ts': [
+    ...noticedBy('servers/backup/open/local-backup.test.ts', {
+      'servers/backup/open/check-manifest.ts': [
         ["digest('hex') !== sha256", "digest('hex').length !== sha256.length"],
       ],
-      'servers/brought/unpack-file.ts': [['readBytes <= contentEnd', 'false']],
+      'servers/backup/open/unpack-file.ts': [['readBytes <= contentEnd', 'false']],
     }),
-    ...noticedBy('servers/archive/write-archive.test.ts', {
-      'servers/archive/write-archive.ts': [[' || received !==', ' && received !==']],
+    ...noticedBy('servers/backup/create/write-archive.test.ts', {
+      'servers/backup/create/write-archive.ts': [[' || received !==', ' && received !==']],
     }),
   ],
 };

@@ -12,7 +12,7 @@ import {
 import { presentMasters } from '../../platforms/dcos/discover/present-masters.js';
 import type { Starter } from '../../platforms/dcos/discover/starter-file.js';
 import type { Transport } from '../../remote/transport.js';
-import { transportFor } from '../../servers/connections/transport-for.js';
+import { transportFor } from '../../servers/host/connections/transport-for.js';
 import { deadline } from '../../operations/cluster/cluster.js';
 import { type AccessOptions, givenSudo, type SudoAccess } from './access-options.js';
 import { namedHosts } from './named-hosts.js';

@@ -6,7 +6,7 @@ import type { Address } from '../../model/ensemble.js';
 import { countWords, formatList } from '../../model/wording.js';
 import { valueOf } from '../../operations/problem.js';
 import { digestOfPlaces } from '../../cluster-file/cluster-identity.js';
-import { transportFor } from '../../servers/connections/transport-for.js';
+import { transportFor } from '../../servers/host/connections/transport-for.js';
 import type { GivenCluster } from '../../platforms/zookeeper/cluster-file/cluster-file.js';
 import {
   completedWith,
@@ -16,7 +16,7 @@ import {
 import { parseGivenFile, placeIn } from '../../platforms/zookeeper/cluster-file/given-file.js';
 import { liveZookeeper } from '../../platforms/zookeeper/live-cluster.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
-import { readServers } from '../../servers/discover/read-servers.js';
+import { readServers } from '../../servers/member/discover/read-servers.js';
 import { openQuestions, starterText } from '../../platforms/zookeeper/discover/starter-text.js';
 import type { Transport } from '../../remote/transport.js';
 import { deadline } from '../../operations/cluster/cluster.js';

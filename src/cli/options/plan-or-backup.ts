@@ -7,7 +7,7 @@ import { decodedText } from '../../cluster-file/decoded-text.js';
 import type { Input } from '../../operations/planning/plan-file.js';
 import { badInput, ProblemError } from '../../operations/problem.js';
 import type { VerifyBackupOptions } from '../../operations/verify-backup.js';
-import { withForm } from '../../servers/brought/file-form.js';
+import { withForm } from '../../servers/backup/open/detect-format.js';
 
 type PlanOrBackup =
   | { readonly kind: 'plan'; readonly plan: Input }

@@ -7,7 +7,7 @@ import type { Failed } from '../../operations/problem.js';
 import { findingLines } from '../../output/status/failure-text.js';
 import { blocksText } from '../../output/text/document-text.js';
 import { table } from '../../output/text/document.js';
-import { withConnections } from '../../servers/connections/connections.js';
+import { withConnections } from '../../servers/host/connections/connections.js';
 import { CommandError, exitStatusOf } from '../exit-status.js';
 import { calculationProgress } from './progress.js';
 import type { CommandContext } from './terminal.js';

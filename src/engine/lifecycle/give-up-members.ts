@@ -31,7 +31,7 @@ import { hostUnknown } from '../observe/state-failures.js';
 import { proveRest } from '../run/prove-rest.js';
 import { commandToResume, returnObstacle } from './rollback-obstacle.js';
 import { planRollback } from './undo-stage.js';
-import { lastResorts, withWaysOn } from '../loop/ways-on.js';
+import { lastResorts, withWaysOn } from '../loop/next-commands.js';
 
 type ReviewPorts = Omit<ObservePorts, 'log'>;
 

@@ -16,7 +16,7 @@ import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { type Run, recordEnd, type RunEnd, type RunLog } from '../run/run.js';
 import { execute } from '../loop/run-plan.js';
-import { withWaysOn } from '../loop/ways-on.js';
+import { withWaysOn } from '../loop/next-commands.js';
 import type { Failure } from '../contract/failure.js';
 import { heldLock, released, resumeWithoutQuorum, unanswered } from '../lock/held-lock.js';
 import type {

@@ -29,7 +29,7 @@ import { emptyMemory, type Memory } from './memory.js';
 import { beginsWithCopy, checkDuringLastGate, prepareDuringFirstGate } from './overlap.js';
 import { runStage } from './run-stage.js';
 import { watchingDependent } from './watch-dependent.js';
-import { withWaysOn } from './ways-on.js';
+import { withWaysOn } from './next-commands.js';
 import { withFormerMachine } from '../observe/move-state.js';
 import { stopWrongServers } from './stop-wrong-servers.js';
 

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import type { Address, Ensemble, IdPolicy } from '../../model/ensemble.js';
 import type { Cluster } from '../../platforms/zookeeper/cluster-file/cluster-file.js';
-import type { SettingValue } from '../../servers/site.js';
+import type { SettingValue } from '../../servers/host/cluster-spec.js';
 import { hostDirectory, labPaths, standInOf } from './lab-files.js';
 
 export interface LabClusterOptions {

@@ -2,7 +2,7 @@
 
 import type { Action } from '../../engine/contract/action.js';
 import { formatList } from '../../model/wording.js';
-import { dialAddress } from '../../servers/site.js';
+import { dialAddress } from '../../servers/host/cluster-spec.js';
 import { type Lab, orderServer, type ServerOrder } from '../processes/lab.js';
 import type { Address } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';

@@ -7,11 +7,11 @@ import type { HostUnknown } from '../../engine/contract/observation.js';
 import { findingsIn, notApplicable } from '../../engine/contract/verdict.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
-import { withPlatformCheck } from '../../servers/examine/lost-answers.js';
-import { ruleVerdicts, eachMember } from '../../servers/examine/rules.js';
-import { hostRemedy } from '../../servers/host/host-remedy.js';
+import { withPlatformCheck } from '../../servers/checks/timed-out-checks.js';
+import { ruleVerdicts, eachMember } from '../../servers/checks/rules.js';
+import { hostRemedy } from '../../servers/checks/host-remedy.js';
 import type { KnownHost } from '../../servers/host/run-script.js';
-import { serverSchema, type CheckedMember } from '../../servers/read/read-server.js';
+import { serverSchema, type CheckedMember } from '../../servers/member/read-server.js';
 import { type SimulatedServer, bareServer } from './server.js';
 import { SimulatedServers } from './servers.js';
 

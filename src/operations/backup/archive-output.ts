@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { link, lstat, open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Writable } from 'node:stream';
-import type { ArchiveOutput } from '../../servers/archive/take-backup.js';
+import type { ArchiveOutput } from '../../servers/backup/create/take-backup.js';
 import { inTime } from '../../time/limit.js';
 import { badInput, ProblemError, refuseIfAborted } from '../problem.js';
 

@@ -5,8 +5,8 @@ import { clusterOptionFor, spell } from '../../engine/contract/next-command.js';
 import { compact } from '../../model/compact.js';
 import { shellWord } from '../../model/shell-word.js';
 import { capital } from '../../model/wording.js';
-import type { TakenBackup } from '../../servers/archive/take-backup.js';
-import { fallWords, type ZnodeFall } from '../../servers/archive/znode-fall.js';
+import type { TakenBackup } from '../../servers/backup/create/take-backup.js';
+import { fallWords, type ZnodeFall } from '../../servers/backup/create/znode-count-drop.js';
 
 /** `file`: null for a stream. `clusterFile`: empty if the operator has named none. */
 export function backupWarnings(

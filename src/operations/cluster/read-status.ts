@@ -10,7 +10,7 @@ import type { ClusterStatus } from '../../output/status/status-schema.js';
 import { judgeStatus } from '../../output/status/verdict.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { skippingCluster } from '../../platforms/contract/skip-unreachable.js';
-import { zookeeperLock } from '../../servers/nodes/cluster-lock.js';
+import { zookeeperLock } from '../../servers/actions/znodes/cluster-lock.js';
 import { pause } from '../../remote/pause.js';
 import { refuseIfAborted } from '../problem.js';
 import { deadline, deepCheckLimitMs } from './cluster.js';

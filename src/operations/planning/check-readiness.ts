@@ -21,7 +21,7 @@ import { idOf } from '../../model/ensemble.js';
 import { instructionsText } from '../../output/status/failure-text.js';
 import type { Plan } from '../../planner/plan.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
-import { zookeeperLock } from '../../servers/nodes/cluster-lock.js';
+import { zookeeperLock } from '../../servers/actions/znodes/cluster-lock.js';
 import { pause } from '../../remote/pause.js';
 import { deepCheckLimitMs, within } from '../cluster/cluster.js';
 import type { OperationContext } from '../operate.js';

@@ -4,9 +4,9 @@ import { basename } from 'node:path/posix';
 import * as z from 'zod';
 import { countWords } from '../../model/wording.js';
 import { dataSizeWords, transactionWords } from '../../planner/recovery/recovery-wording.js';
-import { manifestSchema } from '../../servers/archive/manifest.js';
-import { znodeFallSchema } from '../../servers/archive/znode-fall.js';
-import { parseFileName, sizeOf } from '../../servers/disk/disk-files.js';
+import { manifestSchema } from '../../servers/backup/create/manifest.js';
+import { znodeFallSchema } from '../../servers/backup/create/znode-count-drop.js';
+import { parseFileName, sizeOf } from '../../servers/storage/disk/disk-files.js';
 import { type Document, paragraph, span } from '../text/document.js';
 
 export const savedBackupSchema = manifestSchema.extend({

@@ -5,8 +5,8 @@ import { compact } from '../../model/compact.js';
 import { countWords } from '../../model/wording.js';
 import { transactionWords, timeWords } from '../../planner/recovery/recovery-wording.js';
 import { lastTransactionSchema } from '../../planner/recovery/recovery.js';
-import { manifestSchema } from '../../servers/archive/manifest.js';
-import { znodeFallSchema } from '../../servers/archive/znode-fall.js';
+import { manifestSchema } from '../../servers/backup/create/manifest.js';
+import { znodeFallSchema } from '../../servers/backup/create/znode-count-drop.js';
 import { span, paragraph, verbatim, type Document } from '../text/document.js';
 
 export const backupVerificationSchema = z.object({

@@ -18,7 +18,7 @@ import type { Checklist } from './checklist.js';
 import type { Transport } from '../../remote/transport.js';
 import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
 import type { NotifySettings } from '../../cluster-file/cluster-keys.js';
-import type { DiskSite } from '../../servers/history/served-history.js';
+import type { DiskSite } from '../../servers/storage/history/ensemble-history.js';
 import type { ClusterAgents, EarlierRuns } from './cluster-agents.js';
 import type { AddressAudit } from './address-audit.js';
 import type {

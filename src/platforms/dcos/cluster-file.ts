@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { addressSettingsSchema, allNames } from '../../servers/addresses/address-settings.js';
+import { addressSettingsSchema, allNames } from '../../servers/actions/addresses/address-settings.js';
 import { addressesIn, type Ensemble } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
 import { millisecondsIn } from '../../model/typed-duration.js';

@@ -2,7 +2,7 @@
 // libraries that must come before it in a script.
 
 import { shellFile, type ShellPart } from '../../remote/shell-file.js';
-import { serverLibrary } from '../../servers/host/shell-report.js';
+import { serverLibrary } from '../../servers/host/shell-libraries.js';
 import { exhibitorArtifacts } from './enterprise-places.js';
 
 const master = shellFile(new URL('./shell/lib/master.sh', import.meta.url));

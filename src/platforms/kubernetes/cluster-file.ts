@@ -13,7 +13,7 @@ import {
 import { isLine, lineRule, portKeys } from '../../cluster-file/server-keys.js';
 import type { Address } from '../../model/ensemble.js';
 import type { Checked } from '../../model/fault.js';
-import { securitySchema } from '../../servers/access/security-keys.js';
+import { securitySchema } from '../../servers/host/access/security-keys.js';
 
 /** RFC 1123. Such a name needs no quotes in a shell or a URL. */
 export const objectName = z

@@ -2,7 +2,7 @@ import type { Address } from '../../model/ensemble.js';
 import type { Transport } from '../../remote/transport.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
-import { siteObserver } from '../../servers/read/site-observer.js';
+import { siteObserver } from '../../servers/member/cluster-observer.js';
 import type { Cluster } from './cluster-file/cluster-file.js';
 import { examineEnsemble } from './examine/examine-ensemble.js';
 import { clientReach } from './observe/host-view.js';
@@ -13,9 +13,9 @@ import { perform } from './actions/perform.js';
 import { newMembersReached } from './observe/new-members-reached.js';
 import type { Action } from '../../engine/contract/action.js';
 import { watchCaches } from './move/watch-caches.js';
-import type { RecentReadings } from '../../servers/disk/recent-readings.js';
-import { diskSiteOf } from '../../servers/read/disk-site.js';
-import { guardDisk } from '../../servers/keep/guard-disk.js';
+import type { RecentReadings } from '../../servers/storage/disk/scan-cache.js';
+import { diskSiteOf } from '../../servers/storage/disk-access.js';
+import { guardDisk } from '../../servers/storage/retention/keep-before-change.js';
 import { awaitIdle } from './actions/run-script.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */

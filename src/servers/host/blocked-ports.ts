@@ -5,7 +5,7 @@ import { formatList } from '../../model/wording.js';
 import { quote } from '../../remote/quote.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
 import { runHostScript, type HostReach } from './run-script.js';
-import { outputLibrary } from './shell-report.js';
+import { outputLibrary } from './shell-libraries.js';
 
 const portsFile = shellFile(new URL('./shell/ports.sh', import.meta.url));
 const portsFromContainer = shellFile(new URL('./shell/ports-from-container.sh', import.meta.url), [

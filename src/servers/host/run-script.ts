@@ -8,7 +8,7 @@ import type { HostUnknown } from '../../engine/contract/observation.js';
 import { quote } from '../../remote/quote.js';
 import { shellScript } from '../../remote/shell-file.js';
 import type { CommandOptions, Transport } from '../../remote/transport.js';
-import { hostLines, outputLibrary } from './shell-report.js';
+import { hostLines, outputLibrary } from './shell-libraries.js';
 import { timeAnswer } from '../../time/pace.js';
 
 /** How scripts reach hosts, until `signal` stops them. */

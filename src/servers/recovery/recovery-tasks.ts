@@ -1,4 +1,4 @@
-// The work of a recovery, as tasks in their order. recovery-site.ts names what differs between the platforms.
+// The work of a recovery, as tasks in their order. recovery-driver.ts names what differs between the platforms.
 //
 // 1. Mark each host with the name of the run, so that no second recovery can change it.
 // 2. Stop all survivors. None can start again by itself.
@@ -20,19 +20,19 @@ import { isUsable } from '../../planner/recovery/choose-disk.js';
 import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
 import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
 import { shellFile } from '../../remote/shell-file.js';
-import { clearingLog } from './clear-config.js';
-import { compareRecoveredData } from './compare-data.js';
-import { expectedDigest } from './compare-source.js';
-import { closingLog } from './end-sessions.js';
-import { sourceTree } from './source-tree.js';
-import { compareDisks } from './compare-disks.js';
-import { copyData, diskWorkLimitMs } from './copy-data.js';
-import { onEachHost, type RecoveryHosts, runOn } from './host-work.js';
-import { otherRecoveries, requestOf } from './other-recoveries.js';
-import { purgedSource } from './purged-source.js';
-import type { RecoverySite, SiteWork, SiteTask } from './recovery-site.js';
-import { leadersAmong } from './survey-result.js';
-import { readingTask, repeatableTask } from './task-forms.js';
+import { clearingLog } from './copy/clear-config-znode.js';
+import { compareRecoveredData } from './verify/compare-data.js';
+import { expectedDigest } from './verify/compare-source.js';
+import { closingLog } from './copy/end-sessions.js';
+import { sourceTree } from './source/source-tree.js';
+import { compareDisks } from './source/compare-disks.js';
+import { copyData, diskWorkLimitMs } from './copy/copy-data.js';
+import { onEachHost, type RecoveryHosts, runOn } from './run-on-hosts.js';
+import { otherRecoveries, requestOf } from './alternative-commands.js';
+import { purgedSource } from './source/purged-source.js';
+import type { RecoverySite, SiteWork, SiteTask } from './recovery-driver.js';
+import { leadersAmong } from './preflight/survey-result.js';
+import { readingTask, repeatableTask } from './task-builders.js';
 
 const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url));
 const newDataFile = shellFile(new URL('./shell/new-data.sh', import.meta.url), ['epoch', 'added_log']);

@@ -7,13 +7,13 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { onHost } from '../../../tools/dcos-lab/lab/lab-process.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import type { Cluster } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
-import { readServers } from '../../../src/servers/discover/read-servers.js';
+import { readServers } from '../../../src/servers/member/discover/read-servers.js';
 import {
   commandsFor,
   detectService,
   serviceManagers,
 } from '../../../src/platforms/zookeeper/managers/registry.js';
-import type { ServerProcess } from '../../../src/servers/discover/server-process.js';
+import type { ServerProcess } from '../../../src/servers/member/discover/server-process.js';
 import { rewriteFault } from '../../../src/platforms/zookeeper/discover/settings-writer.js';
 import type { Transport } from '../../../src/remote/transport.js';
 import { sweep } from '../../support/all-cases.js';

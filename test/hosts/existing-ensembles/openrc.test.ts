@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
-import { readServers } from '../../../src/servers/discover/read-servers.js';
+import { readServers } from '../../../src/servers/member/discover/read-servers.js';
 import {
   commandsFor,
   detectService,

@@ -19,7 +19,7 @@ test.runIf(process.getuid?.() === 0)(
       (name) => `EnvironmentFiles=${folder}/${name} (ignore_errors=yes)`,
     );
     const library = readFileSync(
-      join(import.meta.dirname, '../../../src/servers/read/shell/environment-file.sh'),
+      join(import.meta.dirname, '../../../src/servers/member/shell/environment-file.sh'),
       'utf8',
     );
     const script = `unit_facts=$1\n${library}\nhidden_environment_files`;

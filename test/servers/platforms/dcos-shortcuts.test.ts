@@ -12,7 +12,7 @@ import { withShortcuts } from '../../../src/platforms/dcos/actions/shortcuts/wit
 import type { MesosMasters } from '../../../src/platforms/dcos/observe/services/mesos-leader.js';
 import { localTransport } from '../../../src/remote/local.js';
 import type { Transport } from '../../../src/remote/transport.js';
-import { connectorOver } from '../../../src/servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../src/servers/host/connections/cluster-connector.js';
 import { testCluster } from '../../support/dcos/task-context.js';
 import { actionContext } from '../../support/zookeeper/action-context.js';
 import { distributions, type Servers, startServers } from '../../support/zookeeper/zookeeper-servers.js';

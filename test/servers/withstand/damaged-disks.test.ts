@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isUsable } from '../../../src/planner/recovery/choose-disk.js';
-import { readDisk } from '../../../src/servers/disk/read-disk.js';
+import { readDisk } from '../../../src/servers/storage/disk/read-disk.js';
 import { stoppedDisk } from '../../support/zookeeper/folder-host.js';
 import { damageOnce } from '../../support/zookeeper/history/damage.js';
 import {

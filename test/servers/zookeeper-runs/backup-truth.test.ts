@@ -11,7 +11,7 @@ import type { Connection } from '../../../src/clients/zookeeper/connection.js';
 import { encodeBytes, encodeInt, encodeText } from '../../../src/clients/zookeeper/jute.js';
 import { verifyBackup } from '../../../src/operations/verify-backup.js';
 import { savedBackupSchema } from '../../../src/output/recovery/backup-document.js';
-import { newestFirst, parseFileName } from '../../../src/servers/disk/disk-files.js';
+import { newestFirst, parseFileName } from '../../../src/servers/storage/disk/disk-files.js';
 import { cases } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';

@@ -9,7 +9,7 @@ import { localTransport } from '../../../src/remote/local.js';
 import { shellScript } from '../../../src/remote/shell-file.js';
 import { portLibrary, portsScript } from '../../../src/servers/host/blocked-ports.js';
 import { runHostScript } from '../../../src/servers/host/run-script.js';
-import { outputLibrary } from '../../../src/servers/host/shell-report.js';
+import { outputLibrary } from '../../../src/servers/host/shell-libraries.js';
 import { cases } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { testLab } from '../../support/zookeeper/lab.js';

@@ -13,7 +13,7 @@ import {
   renderClusterFile,
 } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';
-import { dialAddress } from '../../../src/servers/site.js';
+import { dialAddress } from '../../../src/servers/host/cluster-spec.js';
 import { run } from '../../support/commands/command.js';
 import { type TestLab, testLab } from '../../support/zookeeper/lab.js';
 import { zooCfgOf } from '../../support/zookeeper/observer.js';

@@ -14,7 +14,7 @@ import {
   renderClusterFile,
 } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { reportSchema } from '../../../src/output/report/report.js';
-import { dialAddress } from '../../../src/servers/site.js';
+import { dialAddress } from '../../../src/servers/host/cluster-spec.js';
 import { cases, sweep } from '../../support/all-cases.js';
 import { begin, run } from '../../support/commands/command.js';
 import { type KerberosRealm, startRealm } from '../../support/network/kerberos-realm.js';

@@ -10,7 +10,7 @@ import { listRuns, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { orderServer, waitServing } from '../../../src/lab/processes/lab.js';
 import type { TaskContext } from '../../../src/engine/contract/task.js';
 import { planSchema } from '../../../src/planner/plan.js';
-import { transportFor } from '../../../src/servers/connections/transport-for.js';
+import { transportFor } from '../../../src/servers/host/connections/transport-for.js';
 import { trialTasks } from '../../../src/platforms/zookeeper/tasks/trial-task.js';
 import { renderClusterFile } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { hostView } from '../../../src/platforms/zookeeper/observe/host-view.js';

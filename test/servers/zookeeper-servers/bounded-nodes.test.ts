@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sendFourLetterWord } from '../../../src/clients/zookeeper/four-letter.js';
 import { roundTrip } from '../../../src/clients/write-probe/round-trip.js';
-import { zookeeperWriteProbe } from '../../../src/servers/nodes/probe-nodes.js';
+import { zookeeperWriteProbe } from '../../../src/servers/actions/znodes/write-probe-znodes.js';
 import { distributions, type Servers, startServers } from '../../support/zookeeper/zookeeper-servers.js';
 
 const addresses = ['127.201.4.1', '127.201.4.2', '127.201.4.3'];

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClientAccess } from '../../../src/clients/zookeeper/access.js';
 import { createNode } from '../../../src/clients/zookeeper/client.js';
 import { withConnection } from '../../../src/clients/zookeeper/connection.js';
-import { kerberosLogin } from '../../../src/servers/access/kerberos-login.js';
+import { kerberosLogin } from '../../../src/servers/host/access/kerberos-login.js';
 import { type KerberosRealm, startRealm } from '../../support/network/kerberos-realm.js';
 import { distributions, prepareServers, type Servers } from '../../support/zookeeper/zookeeper-servers.js';
 import { directConnector } from '../../../src/clients/connector.js';

@@ -12,15 +12,15 @@ import { observeService } from '../../../src/clients/zookeeper/observe-service.j
 import { quickJava } from '../../../src/lab/processes/quick-java.js';
 import { type HeldSubnet, holdSubnet } from '../../../src/lab/processes/subnet.js';
 import { findDistribution } from '../../../src/lab/processes/zookeeper-distribution.js';
-import { hostRemedy } from '../../../src/servers/host/host-remedy.js';
-import { removedMark } from '../../../src/servers/read/host-script.js';
+import { hostRemedy } from '../../../src/servers/checks/host-remedy.js';
+import { removedMark } from '../../../src/servers/member/host-script.js';
 import { localTransport } from '../../../src/remote/local.js';
 import { shellScript } from '../../../src/remote/shell-file.js';
-import { whyNotServing } from '../../../src/servers/examine/causes.js';
-import { knownMessages } from '../../../src/servers/examine/known-messages.js';
-import { serverSchema, serverScript, troubleScript } from '../../../src/servers/read/read-server.js';
+import { whyNotServing } from '../../../src/servers/checks/logs/why-not-serving.js';
+import { knownMessages } from '../../../src/servers/checks/logs/known-messages.js';
+import { serverSchema, serverScript, troubleScript } from '../../../src/servers/member/read-server.js';
 import { readServer } from '../../../src/servers/host/run-script.js';
-import { logErrorsLibrary, serverLibrary } from '../../../src/servers/host/shell-report.js';
+import { logErrorsLibrary, serverLibrary } from '../../../src/servers/host/shell-libraries.js';
 import { kazoo } from '../../../tools/clients/sessions.js';
 import { never } from '../../support/zookeeper/temporary-lab.js';
 

@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 import { expect, test, vi } from 'vitest';
 import { main, processTerminal } from '../../../src/cli/main.js';
 import { logExplanationSchema } from '../../../src/output/status/log-explanation.js';
-import { messageTable } from '../../../src/servers/examine/known-messages.js';
+import { messageTable } from '../../../src/servers/checks/logs/known-messages.js';
 
 async function typed(words: readonly string[], input = '') {
   const end = { out: '', err: '' };

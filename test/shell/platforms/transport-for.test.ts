@@ -4,8 +4,8 @@ import { describe, expect, test, vi } from 'vitest';
 import { sshdMissing, testSshd } from '../../support/zookeeper/ssh-server.js';
 import type { CommandResult } from '../../../src/remote/transport.js';
 import type { HostAccess } from '../../../src/cluster-file/cluster-keys.js';
-import { withConnections } from '../../../src/servers/connections/connections.js';
-import { transportFor } from '../../../src/servers/connections/transport-for.js';
+import { withConnections } from '../../../src/servers/host/connections/connections.js';
+import { transportFor } from '../../../src/servers/host/connections/transport-for.js';
 
 const limits = { timeoutMs: 20_000, signal: new AbortController().signal };
 

@@ -13,9 +13,9 @@ import {
   type ByteRange,
   DiskUnknownError,
   UnreadableFileError,
-} from '../../../src/servers/disk/disk-files.js';
-import { bytesFromHost } from '../../../src/servers/disk/host-bytes.js';
-import { outputLibrary } from '../../../src/servers/host/shell-report.js';
+} from '../../../src/servers/storage/disk/disk-files.js';
+import { bytesFromHost } from '../../../src/servers/storage/disk/stream-from-host.js';
+import { outputLibrary } from '../../../src/servers/host/shell-libraries.js';
 import { breakingLine, type LineFault } from '../../support/breaking-line.js';
 
 const content = randomBytes(300_000);

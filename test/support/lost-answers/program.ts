@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { plan, recover, status } from '../../../src/index.js';
-import { withConnections } from '../../../src/servers/connections/connections.js';
+import { withConnections } from '../../../src/servers/host/connections/connections.js';
 import { type Command, jobSchema, type LossReport } from './job.js';
 import { type Loss, Replay, replays } from './tape.js';
 

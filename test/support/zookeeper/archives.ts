@@ -3,7 +3,11 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
-import { type BackupManifest, manifestName, manifestSchema } from '../../../src/servers/archive/manifest.js';
+import {
+  type BackupManifest,
+  manifestName,
+  manifestSchema,
+} from '../../../src/servers/backup/create/manifest.js';
 
 export function runTar(archive: Buffer, ...args: readonly string[]): Buffer {
   return execFileSync('tar', ['-zf', '-', ...args], { input: archive, stdio: 'pipe', maxBuffer: 2 ** 30 });

@@ -2,7 +2,7 @@
 
 import type { KeptDisk, RunDisks } from '../../../src/engine/contract/kept-disk.js';
 import type { CommandResult } from '../../../src/remote/transport.js';
-import type { HostDisk } from '../../../src/servers/disk/host-disk.js';
+import type { HostDisk } from '../../../src/servers/storage/disk/host-disk.js';
 import type { Files } from './history-files.js';
 import { memoryDisk, type Modes, silentDisk, standInDisks, standInSite } from './memory-disks.js';
 import { served } from './recorded-histories.js';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { recordOf } from './data-files.js';
-import { logHeader } from '../../../src/servers/disk/formats/log-format.js';
+import { logHeader } from '../../../src/servers/storage/formats/log-format.js';
 
 export type Files = Record<string, Buffer | string>;
 

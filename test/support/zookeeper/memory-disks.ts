@@ -4,7 +4,7 @@ import { onTestFinished, vi } from 'vitest';
 import type { ServiceObservation } from '../../../src/model/server-report.js';
 import type { Transport } from '../../../src/remote/transport.js';
 import { shellScript } from '../../../src/remote/shell-file.js';
-import { backupSubfolder } from '../../../src/servers/disk/backups.js';
+import { backupSubfolder } from '../../../src/servers/storage/copies/backup-folder.js';
 import {
   DiskUnknownError,
   epochIn,
@@ -12,10 +12,10 @@ import {
   parseFileName,
   rangeWithin,
   strayFileAt,
-} from '../../../src/servers/disk/disk-files.js';
-import * as hostDisks from '../../../src/servers/disk/host-disk.js';
-import type { DiskSite } from '../../../src/servers/history/served-history.js';
-import { serverLibrary } from '../../../src/servers/host/shell-report.js';
+} from '../../../src/servers/storage/disk/disk-files.js';
+import * as hostDisks from '../../../src/servers/storage/disk/host-disk.js';
+import type { DiskSite } from '../../../src/servers/storage/history/ensemble-history.js';
+import { serverLibrary } from '../../../src/servers/host/shell-libraries.js';
 import type { Files } from './history-files.js';
 import { servedEnd } from './recorded-histories.js';
 

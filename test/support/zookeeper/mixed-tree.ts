@@ -5,9 +5,9 @@
 // them is that of 0x55, so it differs from the right one at the end of snapshot.55.
 
 import { join } from 'node:path';
-import { broughtDisk } from '../../../src/servers/brought/brought-disk.js';
-import { readDisk } from '../../../src/servers/disk/read-disk.js';
-import { diskBefore } from '../../../src/servers/moment/disk-before.js';
+import { broughtDisk } from '../../../src/servers/backup/open/local-backup.js';
+import { readDisk } from '../../../src/servers/storage/disk/read-disk.js';
+import { diskBefore } from '../../../src/servers/storage/disk/disk-before-zxid.js';
 
 export const mixedTreeFolder = join(import.meta.dirname, '../../fixtures/mixed-tree');
 

@@ -1,7 +1,7 @@
 import type { FoundEnsemble } from '../../../src/platforms/zookeeper/discover/complete-cluster.js';
 import { serversOf } from '../../../src/platforms/zookeeper/discover/listed-servers.js';
-import type { FoundMember } from '../../../src/servers/discover/found-member.js';
-import type { ServerProcess } from '../../../src/servers/discover/server-process.js';
+import type { FoundMember } from '../../../src/servers/member/discover/found-member.js';
+import type { ServerProcess } from '../../../src/servers/member/discover/server-process.js';
 
 /** A member of zk1, zk2 and zk3 that an operator started with `zkServer.sh`. */
 export function serverProcess(changes: Partial<ServerProcess> = {}): ServerProcess {

@@ -2,10 +2,10 @@
 
 import { assert } from 'vitest';
 import { localTransport } from '../../../src/remote/local.js';
-import { readDisk } from '../../../src/servers/disk/read-disk.js';
-import type { AnsweringHost } from '../../../src/servers/recovery/host-state.js';
-import type { RecoveryHosts } from '../../../src/servers/recovery/host-work.js';
-import { knownServer } from '../../../src/servers/site.js';
+import { readDisk } from '../../../src/servers/storage/disk/read-disk.js';
+import type { AnsweringHost } from '../../../src/servers/recovery/preflight/host-state.js';
+import type { RecoveryHosts } from '../../../src/servers/recovery/run-on-hosts.js';
+import { knownServer } from '../../../src/servers/host/cluster-spec.js';
 import type { Files } from './history-files.js';
 import { memoryDisk, serviceOf, silentDisk, standInDisks } from './memory-disks.js';
 import { clusterOf } from './plain-cluster.js';

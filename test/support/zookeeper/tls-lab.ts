@@ -7,7 +7,7 @@ import {
   type Cluster,
   renderClusterFile,
 } from '../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
-import { dialAddress } from '../../../src/servers/site.js';
+import { dialAddress } from '../../../src/servers/host/cluster-spec.js';
 import { certificatesIn } from '../network/certificates.js';
 import type { TestLab } from './lab.js';
 import { zooCfgOf } from './observer.js';

@@ -8,12 +8,12 @@ import { applyRecord, foldJournal } from '../../../src/engine/journal/fold-journ
 import { Journal } from '../../../src/engine/journal/journal.js';
 import { readJournal } from '../../../src/engine/journal/read-journal.js';
 import { doTasks } from '../../../src/engine/tasks/run-tasks.js';
-import { withConnections } from '../../../src/servers/connections/connections.js';
+import { withConnections } from '../../../src/servers/host/connections/connections.js';
 import { agentsTask } from '../../../src/platforms/dcos/tasks/agents/agents.js';
 import { parseDcosClusterFile } from '../../../src/platforms/dcos/cluster-file.js';
 import { mesosAccess } from '../../../src/platforms/dcos/observe/services/mesos-access.js';
 import '../../../src/platforms/registry.js';
-import { transportFor } from '../../../src/servers/connections/transport-for.js';
+import { transportFor } from '../../../src/servers/host/connections/transport-for.js';
 import { pause } from '../../../src/remote/pause.js';
 
 const [clusterFile = '', file = ''] = process.argv.slice(2);

@@ -9,7 +9,7 @@ import { runHostScript, type HostReach } from '../../../servers/host/run-script.
 import { portLibrary } from '../../../servers/host/blocked-ports.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
 import { failed } from '../../../engine/contract/outcome.js';
-import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { masterLibrary, stopLibrary } from '../shell-libraries.js';
 import { runHostAction } from './run-action.js';

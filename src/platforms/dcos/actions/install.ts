@@ -3,7 +3,7 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import { describeEnsemble, idOf } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { portLibrary } from '../../../servers/host/blocked-ports.js';
-import { attributesLibrary } from '../../../servers/host/shell-report.js';
+import { attributesLibrary } from '../../../servers/host/shell-libraries.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import { withExhibitorCertificates } from '../tasks/certificates/exhibitor-tls-task.js';
 import type { DcosHosts } from '../cluster-file.js';
@@ -21,7 +21,7 @@ import {
 import { configurationFor } from './activation.js';
 import { electingMembers } from './electing-members.js';
 import { runHostAction } from './run-action.js';
-import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
+import { setAsideLibrary } from '../../../servers/storage/retention/keep-or-delete.js';
 
 const wipe = shellFile(new URL('../shell/lib/wipe.sh', import.meta.url));
 const installerPreflight = shellFile(new URL('../shell/lib/installer-preflight.sh', import.meta.url));

@@ -1,4 +1,4 @@
-// The parts of a reboot that belong to DC/OS. src/servers/reboot/ has the rest.
+// The parts of a reboot that belong to DC/OS. src/servers/actions/reboot/ has the rest.
 
 import type { RebootAction } from '../../../engine/contract/action.js';
 import type { PlannedSteps } from '../../../engine/contract/examination.js';
@@ -8,9 +8,9 @@ import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
-import { diskMarksLibrary } from '../../../servers/reboot/boot-id.js';
-import { rebootFaults } from '../../../servers/reboot/reboot-faults.js';
-import { type RebootedHost, rebootHost } from '../../../servers/reboot/reboot-host.js';
+import { diskMarksLibrary } from '../../../servers/actions/reboot/boot-id.js';
+import { rebootFaults } from '../../../servers/actions/reboot/reboot-faults.js';
+import { type RebootedHost, rebootHost } from '../../../servers/actions/reboot/reboot-host.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { masterLibrary, stopLibrary } from '../shell-libraries.js';
 import { startAndStamp } from './restart.js';

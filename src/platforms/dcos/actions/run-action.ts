@@ -6,7 +6,7 @@ import { activeUnits, forgetDetached, runDetached } from '../../../remote/detach
 import { pause } from '../../../remote/pause.js';
 import type { Transport } from '../../../remote/transport.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
-import { actionReport } from '../../../servers/host/shell-report.js';
+import { actionReport } from '../../../servers/host/shell-libraries.js';
 import { explainFailure } from './explain-failure.js';
 
 export interface HostAction {

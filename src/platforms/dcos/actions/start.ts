@@ -1,7 +1,7 @@
 import type { OtherReplicas, StartAction } from '../../../engine/contract/action.js';
 import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { diskMarksLibrary } from '../../../servers/reboot/boot-id.js';
+import { diskMarksLibrary } from '../../../servers/actions/reboot/boot-id.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { masterLibrary, startLibrary } from '../shell-libraries.js';
 import { runHostAction } from './run-action.js';

@@ -12,9 +12,9 @@ import { decodedText } from '../../../cluster-file/decoded-text.js';
 import { jsonIn } from '../../../model/json-text.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { runHostScript, type HostReach, textAt } from '../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import { versionIn } from '../tasks/configuration/generator.js';
-import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
 
 const readFolder = shellFile(new URL('../shell/bootstrap/read-folder.sh', import.meta.url), ['directory']);
 

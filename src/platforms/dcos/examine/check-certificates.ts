@@ -14,7 +14,7 @@ import {
 } from '../tasks/certificates/custom-authority.js';
 import { authorityKeyPath, mayHaveAuthority } from '../enterprise-places.js';
 import { compact } from '../../../model/compact.js';
-import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
 
 /** Each try takes a second. A busy machine can miss one. */
 const tries = 3;

@@ -10,7 +10,7 @@ import { clusterVersion } from '../versions.js';
 import { oneFault, type Preflight } from './check-subject.js';
 import { disagrees, ensembleFaults, type MasterAnswers } from './judge-ensemble.js';
 import { judgeMesos } from './judge-mesos.js';
-import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
 import { plainAccess } from '../../../clients/zookeeper/access.js';
 import type { Connector } from '../../../clients/connector.js';
 import { clientPort } from '../master-ports.js';

@@ -6,28 +6,28 @@ import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { idOf, type Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { checkMembers } from '../../../servers/examine/check-members.js';
-import { watchAnswers, withPlatformCheck } from '../../../servers/examine/lost-answers.js';
-import { hostRemedy } from '../../../servers/host/host-remedy.js';
+import { checkMembers } from '../../../servers/checks/check-members.js';
+import { watchAnswers, withPlatformCheck } from '../../../servers/checks/timed-out-checks.js';
+import { hostRemedy } from '../../../servers/checks/host-remedy.js';
 import {
   type CheckedMember,
   effectiveSettings,
   serverSchema,
   serverScript,
   troubleScript,
-} from '../../../servers/read/read-server.js';
+} from '../../../servers/member/read-server.js';
 import { type HostReach, type KnownHost, readServer } from '../../../servers/host/run-script.js';
 import { masterRebootFaults } from '../actions/reboot.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { masterLibrary } from '../shell-libraries.js';
-import { logErrorsLibrary } from '../../../servers/host/shell-report.js';
+import { logErrorsLibrary } from '../../../servers/host/shell-libraries.js';
 import { operatorFileProblems } from '../tasks/operator-files/check-files.js';
 import { findUsedHosts } from './used-hosts.js';
 import { clientPort } from '../master-ports.js';
 import { conditionOf } from '../../../model/member-condition.js';
-import type { DiskOwner } from '../../../servers/disk/host-disk.js';
-import type { DiskSite } from '../../../servers/history/served-history.js';
-import { plannedDiskProblems } from '../../../servers/keep/planned-disks.js';
+import type { DiskOwner } from '../../../servers/storage/disk/host-disk.js';
+import type { DiskSite } from '../../../servers/storage/history/ensemble-history.js';
+import { plannedDiskProblems } from '../../../servers/storage/retention/planned-retention.js';
 
 const readLogFile = shellFile(new URL('../shell/master/read-log.sh', import.meta.url));
 

@@ -7,7 +7,7 @@ import { hostHint, type HostProblem, hostFault, ofNewMember } from '../../../eng
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { type HostReach, printed, readHost } from '../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import { mapConcurrent } from '../../../remote/map-concurrent.js';
 import type { DcosHosts } from '../cluster-file.js';
 import type { ConfigDocument } from '../tasks/configuration/config-yaml.js';

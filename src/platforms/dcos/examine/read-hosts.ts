@@ -5,7 +5,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { parseServersSpec } from '../../../clients/exhibitor.js';
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { masterListIn } from '../tasks/agents/agent-host.js';
-import { outputLibrary } from '../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readGenconfFiles } from '../tasks/configuration/genconf-files.js';
 import {

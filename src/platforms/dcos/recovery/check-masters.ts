@@ -4,12 +4,12 @@ import { type HostProblem, hostFault, hostHint } from '../../../engine/contract/
 import { type Address, describeEnsemble, sortedEnsemble } from '../../../model/ensemble.js';
 import type { RecoverySource } from '../../../planner/recovery/recovery.js';
 import { pause } from '../../../remote/pause.js';
-import { sizeOf } from '../../../servers/disk/disk-files.js';
+import { sizeOf } from '../../../servers/storage/disk/disk-files.js';
 import { checkConnections } from '../../../servers/host/check-connections.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
-import { checkSpace, isOnDevice } from '../../../servers/recovery/check-target.js';
-import type { CheckedSource } from '../../../servers/recovery/find-source.js';
-import type { AnsweringHost } from '../../../servers/recovery/host-state.js';
+import { checkSpace, isOnDevice } from '../../../servers/recovery/preflight/check-target.js';
+import type { CheckedSource } from '../../../servers/recovery/source/find-source.js';
+import type { AnsweringHost } from '../../../servers/recovery/preflight/host-state.js';
 import { openMasterPorts } from '../actions/explain-failure.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { faultsOn } from '../examine/check-subject.js';

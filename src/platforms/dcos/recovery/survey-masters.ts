@@ -4,10 +4,10 @@ import type { Failure } from '../../../engine/contract/failure.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { Platform } from '../../../engine/contract/platform.js';
 import { formatList } from '../../../model/wording.js';
-import { examineTree } from '../../../servers/recovery/examine-tree.js';
-import { findSource } from '../../../servers/recovery/find-source.js';
-import { readHostState } from '../../../servers/recovery/host-state.js';
-import { type ReadingHosts, forgetReadings } from '../../../servers/recovery/read-sources.js';
+import { examineTree } from '../../../servers/recovery/preflight/check-source-tree.js';
+import { findSource } from '../../../servers/recovery/source/find-source.js';
+import { readHostState } from '../../../servers/recovery/preflight/host-state.js';
+import { type ReadingHosts, forgetReadings } from '../../../servers/recovery/source/read-sources.js';
 import {
   type LocalHistory,
   type RecoveryRequest,
@@ -19,8 +19,8 @@ import {
   leadersAmong,
   surveyResult,
   withDisks,
-} from '../../../servers/recovery/survey-result.js';
-import type { Site } from '../../../servers/site.js';
+} from '../../../servers/recovery/preflight/survey-result.js';
+import type { Site } from '../../../servers/host/cluster-spec.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
 import { storesOf } from '../tasks/databases/stores.js';
 import { recoveredMasterProblems, strayMasterProblems } from './check-masters.js';

@@ -28,7 +28,7 @@ import { configureTask } from './configuration/configure.js';
 import { decommissionTask } from './databases/decommission.js';
 import { mayHaveAuthority, mayHaveExhibitorTls } from '../enterprise-places.js';
 import { downloadTask } from './configuration/download-task.js';
-import { finalAddressTasks, handoverTasks } from '../../../servers/addresses/address-tasks.js';
+import { finalAddressTasks, handoverTasks } from '../../../servers/actions/addresses/address-tasks.js';
 import { preflightTask } from '../examine/preflight.js';
 import { tasksBeforeRestarts } from './restart/restart-tasks.js';
 import { type MesosAccess, mesosAccess } from '../observe/services/mesos-access.js';

@@ -10,7 +10,7 @@ import type { SetHosts } from '../observe/set-hosts.js';
 import { resizeStep } from './await-chart.js';
 import { evictLeader } from './evict-leader.js';
 import { emptyDisk, holdPod, releasePod } from './hold-pod.js';
-import { type PodWork, type Unfinished, unfinished } from './pod-work.js';
+import { type PodWork, type Unfinished, unfinished } from './pod-context.js';
 import { awaitNewPod, evict, journalledPod } from './replace-pod.js';
 import { keepBeforeStart } from './keep-pod-disks.js';
 import { restartContainer } from './restart-container.js';

@@ -10,7 +10,7 @@ import type { SetView } from '../api/read-set.js';
 import { listIn, wrongPodFinding } from '../examine/resize-obstacles.js';
 import { setObstacles } from '../examine/set-obstacles.js';
 import { listValue } from './list-value.js';
-import { awaitPod, claimObstacle, type PodWork, type Unfinished, unfinished } from './pod-work.js';
+import { awaitPod, claimObstacle, type PodWork, type Unfinished, unfinished } from './pod-context.js';
 import { awaitNewPod } from './replace-pod.js';
 
 /** An operator who needs longer resumes the run. */

@@ -6,10 +6,10 @@
 
 import type { Address } from '../../../model/ensemble.js';
 import { withLimit } from '../../../time/limit.js';
-import { awaitSuccessor } from '../../../servers/change/await-successor.js';
+import { awaitSuccessor } from '../../../servers/actions/await-new-leader.js';
 import type { Pod } from '../api/objects.js';
 import { endServer } from './pod-server.js';
-import type { PodWork, Unfinished } from './pod-work.js';
+import type { PodWork, Unfinished } from './pod-context.js';
 import { evict } from './replace-pod.js';
 
 /** Kubernetes starts the container again meanwhile, so a longer wait would end a member that serves. */

@@ -13,7 +13,7 @@ import type { Action } from '../../../engine/contract/action.js';
 import { hostFault } from '../../../engine/contract/host-problem.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import * as pauses from '../../../remote/pause.js';
-import * as guard from '../../../servers/keep/guard-disk.js';
+import * as guard from '../../../servers/storage/retention/keep-before-change.js';
 import * as kubectl from '../api/kubectl.js';
 import { podSchema } from '../api/objects.js';
 import * as claims from '../examine/deleted-claims.js';

@@ -7,8 +7,8 @@ import { invariant } from '../../../model/invariant.js';
 import { oneLine } from '../../../model/visible.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { runHostScript } from '../../../servers/host/run-script.js';
-import { serverLibrary } from '../../../servers/host/shell-report.js';
-import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
+import { serverLibrary } from '../../../servers/host/shell-libraries.js';
+import { setAsideLibrary } from '../../../servers/storage/retention/keep-or-delete.js';
 import { fullQuotaIn } from '../admission/quota.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
@@ -22,7 +22,7 @@ import {
   type PodWork,
   type Unfinished,
   unfinished,
-} from './pod-work.js';
+} from './pod-context.js';
 import { evict } from './replace-pod.js';
 import {
   createSecondPod,
@@ -32,8 +32,8 @@ import {
   secondPodRemedy,
   type SecondPodUse,
 } from './second-pod.js';
-import { podDiskSite, throughSecondPods } from './pod-disk-site.js';
-import { guardDisk } from '../../../servers/keep/guard-disk.js';
+import { podDiskSite, throughSecondPods } from './pod-disk-access.js';
+import { guardDisk } from '../../../servers/storage/retention/keep-before-change.js';
 
 const emptyDiskFile = shellFile(new URL('./shell/empty-disk.sh', import.meta.url), [
   'data',

@@ -9,13 +9,16 @@ import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/
 import type { MemberFinding } from '../../../engine/contract/member-checks.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { Address } from '../../../model/ensemble.js';
-import { diskInDanger, guardDisk } from '../../../servers/keep/guard-disk.js';
-import { plannedDiskProblems, plannedDiskUses } from '../../../servers/keep/planned-disks.js';
+import { diskInDanger, guardDisk } from '../../../servers/storage/retention/keep-before-change.js';
+import {
+  plannedDiskProblems,
+  plannedDiskUses,
+} from '../../../servers/storage/retention/planned-retention.js';
 import { noAnswerRemedy, watchRequests } from '../api/kubectl.js';
 import { hasJustRestarted, podState } from '../observe/pod-state.js';
 import { type DiskReaders, type SetWork, withDiskReaders } from '../recovery/pod-disks.js';
-import { podDiskSite } from './pod-disk-site.js';
-import type { PodWork, Unfinished } from './pod-work.js';
+import { podDiskSite } from './pod-disk-access.js';
+import type { PodWork, Unfinished } from './pod-context.js';
 
 /** Changes no disk. It starts and deletes a second pod for each stopped member of the plan. */
 export function plannedPodDisks(

@@ -1,8 +1,8 @@
 // The process of the server in a pod.
 
 import { sendFourLetterWord } from '../../../clients/zookeeper/four-letter.js';
-import { knownServer } from '../../../servers/site.js';
-import type { PodWork } from './pod-work.js';
+import { knownServer } from '../../../servers/host/cluster-spec.js';
+import type { PodWork } from './pod-context.js';
 
 /** Sends SIGTERM, without the `preStop` hook. The end of the container can break the connection, so the answer says nothing. */
 export async function endServer({ hosts, address, context }: PodWork): Promise<void> {

@@ -17,7 +17,7 @@ import {
   type PodWork,
   type Unfinished,
   unfinished,
-} from './pod-work.js';
+} from './pod-context.js';
 
 /**
  * The pod that the step has journalled, if it may end now. Null: it is gone already, or there was none. A chart can have been

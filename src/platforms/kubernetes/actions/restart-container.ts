@@ -7,7 +7,7 @@ import { whyPodIsDown } from '../examine/pod-findings.js';
 import { containerInstance, restartsOf } from '../observe/container-instance.js';
 import { podState, isReady } from '../observe/pod-state.js';
 import { whyNotListening, endServer } from './pod-server.js';
-import { podLimitMs, type Unfinished, type PodWork, awaitPod, unfinished } from './pod-work.js';
+import { podLimitMs, type Unfinished, type PodWork, awaitPod, unfinished } from './pod-context.js';
 import { evict, awaitNewPod } from './replace-pod.js';
 
 /** From SIGTERM until the status of the pod shows the end of the container. */

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { storedSet } from '../../../../test/support/kubernetes-objects.js';
 import { standInProgram } from '../../../../test/support/stand-in-program.js';
-import { withConnections } from '../../../servers/connections/connections.js';
+import { withConnections } from '../../../servers/host/connections/connections.js';
 import { runKubectl } from './kubectl.js';
 
 const hourMs = 3_600_000;

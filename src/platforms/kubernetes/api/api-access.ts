@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { privateFolder } from '../../../remote/private-folder.js';
 import { type ProgramEnd, type ProgramRun, runRemote } from '../../../remote/run-program.js';
 import { limitLeft, withinLimit } from '../../../remote/transport.js';
-import { sharedByOperation } from '../../../servers/connections/connections.js';
+import { sharedByOperation } from '../../../servers/host/connections/connections.js';
 import { abortWord, inTime } from '../../../time/limit.js';
 import type { SetPlace } from '../cluster-file.js';
 import { type ApiRoute, apiRouteOf, type Kubeconfig, parseKubeconfig } from './kubeconfig.js';

@@ -9,7 +9,7 @@
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type Connector, isAccepted, type Link, type NoLink } from '../../../clients/connector.js';
-import { sharedByOperation } from '../../../servers/connections/connections.js';
+import { sharedByOperation } from '../../../servers/host/connections/connections.js';
 import { inTime, withLimit } from '../../../time/limit.js';
 import { commandLimitMs, timeAnswer } from '../../../time/pace.js';
 import type { SetPlace } from '../cluster-file.js';

@@ -7,16 +7,16 @@ import { type Checked, refuse } from '../../../model/fault.js';
 import { formatList } from '../../../model/wording.js';
 import type { CommandResult, Transport } from '../../../remote/transport.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
-import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
+import { isWildcard } from '../../../servers/member/zoo-cfg/named-list.js';
 import {
   type FoundMember,
   memberOn,
   type MemberReading,
   membersIn,
   foundPorts,
-} from '../../../servers/discover/found-member.js';
-import { readServers } from '../../../servers/discover/read-servers.js';
-import { cacheSecondsOn } from '../../../servers/read/name-cache.js';
+} from '../../../servers/member/discover/found-member.js';
+import { readServers } from '../../../servers/member/discover/read-servers.js';
+import { cacheSecondsOn } from '../../../servers/member/dns-cache.js';
 import { execTransport } from '../api/exec-transport.js';
 import { type ApiFailure, kubectlLine } from '../api/kubectl.js';
 import type { PodContainer } from '../api/objects.js';

@@ -14,16 +14,20 @@ import { notAvailable, type CheckVerdict, type Verdicts } from '../../../engine/
 import { defectFault } from '../../../engine/observe/member-problems.js';
 import { type Address, describeEnsemble, sameEnsemble, type Ensemble } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
-import { checkMembers, type MemberSource } from '../../../servers/examine/check-members.js';
-import { compareProcess } from '../../../servers/examine/compare-process.js';
-import { watchAnswers, withPlatformCheck } from '../../../servers/examine/lost-answers.js';
-import { membersRead } from '../../../servers/examine/rules.js';
+import { checkMembers, type MemberSource } from '../../../servers/checks/check-members.js';
+import { compareProcess } from '../../../servers/checks/settings/compare-process.js';
+import { watchAnswers, withPlatformCheck } from '../../../servers/checks/timed-out-checks.js';
+import { membersRead } from '../../../servers/checks/rules.js';
 import type { KnownHost } from '../../../servers/host/run-script.js';
-import { fileMismatches } from '../../../servers/examine/file-checks.js';
-import { readMember, type ConfiguredMember, type ServerStarter } from '../../../servers/read/read-member.js';
-import { settingFindings } from '../../../servers/examine/setting-checks.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
-import { knownServer, serverView } from '../../../servers/site.js';
+import { fileMismatches } from '../../../servers/checks/settings/file-mismatches.js';
+import {
+  readMember,
+  type ConfiguredMember,
+  type ServerStarter,
+} from '../../../servers/member/read-member.js';
+import { settingFindings } from '../../../servers/checks/settings/setting-checks.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
+import { knownServer, serverView } from '../../../servers/host/cluster-spec.js';
 import { requestRemedy } from '../api/kubectl.js';
 import { observePod, sameMomentMs } from '../observe/observe-pod.js';
 import type { SetHosts } from '../observe/set-hosts.js';
@@ -39,7 +43,7 @@ import { setObstacles, sizeRemedy } from './set-obstacles.js';
 import { plannedPodDisks } from '../actions/keep-pod-disks.js';
 import { weightFindings } from './weighted-pods.js';
 import { secondPodName } from '../actions/second-pod.js';
-import { servingLeader } from '../../../servers/history/served-history.js';
+import { servingLeader } from '../../../servers/storage/history/ensemble-history.js';
 import { podState, hasJustRestarted } from '../observe/pod-state.js';
 import type { SetView } from '../api/read-set.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';

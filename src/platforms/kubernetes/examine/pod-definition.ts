@@ -1,7 +1,7 @@
 // What the container of a pod has got from its definition, and what the next pod would get from the template and its ConfigMaps.
 
 import type { Address } from '../../../model/ensemble.js';
-import type { ContainerValues, StartDefinition } from '../../../servers/read/next-options.js';
+import type { ContainerValues, StartDefinition } from '../../../servers/member/next-start/next-options.js';
 import { type ApiAnswer, apiPath, askApi } from '../api/kubectl.js';
 import { configMapSchema, type PodSpec } from '../api/objects.js';
 import { sameMomentMs } from '../observe/observe-pod.js';

@@ -6,7 +6,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { conditionOf } from '../../../model/member-condition.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
-import { knownErrorFinding, knownErrorIn } from '../../../servers/examine/causes.js';
+import { knownErrorFinding, knownErrorIn } from '../../../servers/checks/logs/why-not-serving.js';
 import { type ApiAnswer, kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import { podInName, readClaims, type SetView, wantedPods, claimsRemedy } from '../api/read-set.js';

@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Address } from '../../../model/ensemble.js';
 import { localTransport } from '../../../remote/local.js';
 import { shellScript } from '../../../remote/shell-file.js';
-import { logErrorsLibrary } from '../../../servers/host/shell-report.js';
+import { logErrorsLibrary } from '../../../servers/host/shell-libraries.js';
 import { type ApiReach, runKubectl, type ApiAnswer } from '../api/kubectl.js';
 
 /** The gates of a run alone make a server log a thousand lines a minute. */

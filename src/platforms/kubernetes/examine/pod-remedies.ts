@@ -2,9 +2,9 @@
 
 import type { Remedy } from '../../../engine/contract/member-checks.js';
 import type { Address } from '../../../model/ensemble.js';
-import type { Cure, FaultSubject } from '../../../servers/examine/cure.js';
-import type { KnownMessage } from '../../../servers/examine/known-messages.js';
-import { rebuildRemedy } from '../../../servers/read/read-server.js';
+import type { Cure, FaultSubject } from '../../../servers/member/remedy-kind.js';
+import type { KnownMessage } from '../../../servers/checks/logs/known-messages.js';
+import { rebuildRemedy } from '../../../servers/member/read-server.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { SetCluster } from '../cluster-file.js';
 

@@ -5,7 +5,7 @@ import type { Resize } from '../../../model/change/replicas.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { resolvesNamesAgain } from '../../../model/family.js';
 import { formatList } from '../../../model/wording.js';
-import { shortCacheSeconds } from '../../../servers/read/name-cache.js';
+import { shortCacheSeconds } from '../../../servers/member/dns-cache.js';
 import type { PodContainer } from '../api/objects.js';
 import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';

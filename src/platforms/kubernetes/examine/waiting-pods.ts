@@ -8,9 +8,9 @@ import { hostFault, type HostProblem } from '../../../engine/contract/host-probl
 import { spell } from '../../../engine/contract/next-command.js';
 import { type Address, idOf } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
-import { hostDisk } from '../../../servers/disk/host-disk.js';
+import { hostDisk } from '../../../servers/storage/disk/host-disk.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
-import { podDiskSite } from '../actions/pod-disk-site.js';
+import { podDiskSite } from '../actions/pod-disk-access.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 
 /** Read-only. */

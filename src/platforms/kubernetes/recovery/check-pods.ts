@@ -6,15 +6,15 @@ import { type Address, addressesIn, describeEnsemble, sameEnsemble } from '../..
 import { conditionOf, hasNoPath } from '../../../model/member-condition.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
-import type { DiskContent } from '../../../servers/disk/disk-content.js';
+import type { DiskContent } from '../../../servers/storage/disk/disk-content.js';
 import {
   lastingCauses,
   loggedCauses,
   checkClientPort,
   checkSpace,
   lacksSnapshot,
-} from '../../../servers/recovery/check-target.js';
-import type { AnsweringHost } from '../../../servers/recovery/host-state.js';
+} from '../../../servers/recovery/preflight/check-target.js';
+import type { AnsweringHost } from '../../../servers/recovery/preflight/host-state.js';
 import { deletePod } from '../actions/end-pod.js';
 import { proveReturn } from '../admission/prove-return.js';
 import { kubectlLine, dryRunWords, requestRemedy } from '../api/kubectl.js';

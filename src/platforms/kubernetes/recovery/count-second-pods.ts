@@ -3,7 +3,7 @@
 
 import { failed } from '../../../engine/contract/outcome.js';
 import { removeSecondPod } from '../actions/hold-pod.js';
-import { afterFailure, type Unfinished } from '../actions/pod-work.js';
+import { afterFailure, type Unfinished } from '../actions/pod-context.js';
 import { createSecondPod } from '../actions/second-pod.js';
 import { readQuotas } from '../admission/prove-return.js';
 import { fullQuotaIn, podObjects } from '../admission/quota.js';

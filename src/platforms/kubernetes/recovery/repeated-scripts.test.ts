@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { fakePlatform, put } from '../../../../test/support/zookeeper/fake-host.js';
 import { localTransport } from '../../../remote/local.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
-import { runOn } from '../../../servers/recovery/host-work.js';
+import { setAsideLibrary } from '../../../servers/storage/retention/keep-or-delete.js';
+import { runOn } from '../../../servers/recovery/run-on-hosts.js';
 
 const reach = { transport: localTransport(), signal: new AbortController().signal };
 const at = (path: string) => new URL(path, import.meta.url);

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { setObject } from '../../../../test/support/kubernetes-objects.js';
 import { claimedPod, standInSet } from '../../../../test/support/stand-in-set.js';
 import type { Platform } from '../../../engine/contract/platform.js';
-import type { SiteWork } from '../../../servers/recovery/recovery-site.js';
+import type { SiteWork } from '../../../servers/recovery/recovery-driver.js';
 import { holdKey } from '../observe/pod-state.js';
-import { podSite } from './pod-site.js';
+import { podSite } from './pod-driver.js';
 
 // If the leader ended first, zk-1 could join the next election and take the data of the empty majority.
 test('after two lost claims, no serving pod is deleted until the survivor has ended', async () => {

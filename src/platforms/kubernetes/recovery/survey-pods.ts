@@ -8,22 +8,26 @@ import { conditionOf, hasNoPath } from '../../../model/member-condition.js';
 import { formatList } from '../../../model/wording.js';
 import { runNameSchema } from '../../../planner/recovery/recovery.js';
 import { pause } from '../../../remote/pause.js';
-import { type HostState, type MissingHost, readHostState } from '../../../servers/recovery/host-state.js';
+import {
+  type HostState,
+  type MissingHost,
+  readHostState,
+} from '../../../servers/recovery/preflight/host-state.js';
 import type {
   LocalHistory,
   RecoveryRefusal,
   RecoveryRequest,
   RecoverySurvey,
 } from '../../../servers/recovery/recovery-request.js';
-import { examineTree } from '../../../servers/recovery/examine-tree.js';
-import { findSource } from '../../../servers/recovery/find-source.js';
-import { forgetReadings, type ReadingHosts } from '../../../servers/recovery/read-sources.js';
+import { examineTree } from '../../../servers/recovery/preflight/check-source-tree.js';
+import { findSource } from '../../../servers/recovery/source/find-source.js';
+import { forgetReadings, type ReadingHosts } from '../../../servers/recovery/source/read-sources.js';
 import {
   foreignRecovery,
   leadersAmong,
   surveyResult,
   withDisks,
-} from '../../../servers/recovery/survey-result.js';
+} from '../../../servers/recovery/preflight/survey-result.js';
 import type { Pod } from '../api/objects.js';
 import { staleMs } from '../api/port-forward.js';
 import { ordinalOf, type SetView } from '../api/read-set.js';

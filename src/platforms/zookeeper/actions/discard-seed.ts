@@ -1,8 +1,8 @@
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { type DiskFate, diskFate } from '../../../servers/keep/disk-fate.js';
-import { diskOwnerOf, diskSiteOf } from '../../../servers/read/disk-site.js';
+import { type DiskFate, diskFate } from '../../../servers/storage/retention/decide-retention.js';
+import { diskOwnerOf, diskSiteOf } from '../../../servers/storage/disk-access.js';
 import { clientReach } from '../observe/host-view.js';
 import { checkPortsClosed } from './fence.js';
 import { type ActionTarget, runScript } from './run-script.js';

@@ -3,7 +3,7 @@ import { pause } from '../../../remote/pause.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
 import { failed } from '../../../engine/contract/outcome.js';
-import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
 import { type ActionTarget, runScript } from './run-script.js';
 
 const fenceFile = shellFile(new URL('../shell/fence.sh', import.meta.url));

@@ -4,8 +4,8 @@ import { pause } from '../../../remote/pause.js';
 import { withLimit } from '../../../time/limit.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
-import { writesItsList } from '../../../servers/zoo-cfg/server-files.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
+import { writesItsList } from '../../../servers/member/zoo-cfg/server-files.js';
 import type { ListOfServer } from './prepare-files.js';
 import { changeList } from './reconfigure.js';
 

@@ -1,4 +1,4 @@
-// The parts of a reboot that belong to a plain ensemble. src/servers/reboot/ has the rest.
+// The parts of a reboot that belong to a plain ensemble. src/servers/actions/reboot/ has the rest.
 
 import type { RebootAction } from '../../../engine/contract/action.js';
 import type { PlannedSteps } from '../../../engine/contract/examination.js';
@@ -7,13 +7,17 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { reboots } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { rebootFaults } from '../../../servers/reboot/reboot-faults.js';
-import { type RebootedHost, rebootHost, type RebootReach } from '../../../servers/reboot/reboot-host.js';
-import { fillTemplate } from '../../../servers/site.js';
+import { rebootFaults } from '../../../servers/actions/reboot/reboot-faults.js';
+import {
+  type RebootedHost,
+  rebootHost,
+  type RebootReach,
+} from '../../../servers/actions/reboot/reboot-host.js';
+import { fillTemplate } from '../../../servers/host/cluster-spec.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import { type HostView, hostView } from '../observe/host-view.js';
-import type { ObservedServer } from '../../../servers/read/observe-host.js';
+import type { ObservedServer } from '../../../servers/member/observe-host.js';
 import { keyFilesOf } from '../security/member-files.js';
 import { runRestart } from './restart.js';
 import { type ActionTarget, runScript } from './run-script.js';

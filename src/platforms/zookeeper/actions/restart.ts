@@ -3,7 +3,7 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import { trustsEmptyKey } from '../../../model/change/release-notes.js';
 import { settingsOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { fillTemplate } from '../../../servers/site.js';
+import { fillTemplate } from '../../../servers/host/cluster-spec.js';
 import { readContainerDefinition } from '../containers/container-definition.js';
 import { type ChooseSettings, editedFiles, prepareFiles } from './prepare-files.js';
 import { type NewFiles, type ActionTarget, runAndCheckList, runScript } from './run-script.js';

@@ -11,21 +11,21 @@ import {
   fileLibraries,
   changeLimitMs,
   scriptOutcome,
-} from '../../../servers/change/change-files.js';
-import { diskMarksLibrary } from '../../../servers/reboot/boot-id.js';
+} from '../../../servers/actions/change-scripts.js';
+import { diskMarksLibrary } from '../../../servers/actions/reboot/boot-id.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import {
   connectionsLibrary,
   hostScript,
   secondServerLibrary,
   serverLogLibrary,
-} from '../../../servers/read/host-script.js';
+} from '../../../servers/member/host-script.js';
 import { nextContainerLibrary } from '../containers/next-container.js';
 import { clientReach, type HostView, hostView } from '../observe/host-view.js';
 import { checkListAfterStart } from '../server-list/list-command.js';
-import type { ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
-import { awaitSuccessor } from '../../../servers/change/await-successor.js';
-import { setAsideLibrary } from '../../../servers/keep/set-aside.js';
+import type { ServerFiles } from '../../../servers/member/zoo-cfg/server-files.js';
+import { awaitSuccessor } from '../../../servers/actions/await-new-leader.js';
+import { setAsideLibrary } from '../../../servers/storage/retention/keep-or-delete.js';
 import type { RunDisks } from '../../../engine/contract/kept-disk.js';
 
 const serviceFile = shellFile(new URL('../shell/service.sh', import.meta.url), [
@@ -47,7 +47,7 @@ export interface ActionTarget {
   readonly host: HostView;
   /** The observers at the start of the run. */
   readonly knownObservers: readonly ListedObserver[];
-  /** The files that the action may delete: see `empty_disk` of set-aside.sh. Absent: none. */
+  /** The files that the action may delete: see `empty_disk` of keep-or-delete.sh. Absent: none. */
   readonly freed?: string;
   /** Absent: no files are compared with the ensemble, so all are kept. */
   readonly disks?: RunDisks | undefined;

@@ -5,14 +5,14 @@ import type { SeedBesideAction } from '../../../engine/contract/action.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address, Ensemble } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { unknownOn } from '../../../servers/change/change-files.js';
-import { syncTimeMs } from '../../../servers/site.js';
+import { unknownOn } from '../../../servers/actions/change-scripts.js';
+import { syncTimeMs } from '../../../servers/host/cluster-spec.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { type HostView, hostView } from '../observe/host-view.js';
 import { withFurther } from '../server-list/edit-settings.js';
 import { listSettings } from '../server-list/new-member-files.js';
-import { propertyKey, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import { isListLine } from '../../../servers/zoo-cfg/server-list.js';
+import { propertyKey, propertyLines, settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
+import { isListLine } from '../../../servers/member/zoo-cfg/server-list.js';
 import { readMemberFiles } from './prepare-files.js';
 import { type ActionTarget, runScript } from './run-script.js';
 

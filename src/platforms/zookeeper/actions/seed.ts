@@ -5,11 +5,11 @@ import { shellFile } from '../../../remote/shell-file.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import { hostView } from '../observe/host-view.js';
 import { optionsLackingOn } from '../observe/java-options.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
 import { observeSeed } from '../observe/observe-seed.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
 import { seedFiles } from '../server-list/seed-files.js';
-import type { ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import type { ServerFiles } from '../../../servers/member/zoo-cfg/server-files.js';
 import { discardSeed } from './discard-seed.js';
 import {
   afterListCommand,

@@ -3,7 +3,7 @@ import type { Outcome } from '../../../engine/contract/platform.js';
 import { formerDefaults } from '../../../model/change/release-notes.js';
 import { versionPlaceholder } from '../../../model/change/upgrade.js';
 import { settingsOf } from '../../../planner/work/stage-work.js';
-import { fillTemplate } from '../../../servers/site.js';
+import { fillTemplate } from '../../../servers/host/cluster-spec.js';
 import { settingsOfServer } from '../observe/java-options.js';
 import type { ChooseSettings } from './prepare-files.js';
 import { runRestart } from './restart.js';

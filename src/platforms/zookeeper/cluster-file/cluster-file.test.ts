@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { dialAddress } from '../../../servers/site.js';
+import { dialAddress } from '../../../servers/host/cluster-spec.js';
 import { type Cluster, parseClusterFile, renderClusterFile } from './cluster-file.js';
 import { withHosts } from './contradictions.js';
 import { hostView, plannedEnsemble } from '../observe/host-view.js';

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { isLine, lineRule, portKeys } from '../../../cluster-file/server-keys.js';
 import { ensembleOf } from '../../../model/ensemble.js';
 import type { Checked } from '../../../model/fault.js';
-import { addressSettingsSchema, allNames } from '../../../servers/addresses/address-settings.js';
+import { addressSettingsSchema, allNames } from '../../../servers/actions/addresses/address-settings.js';
 import { parseClusterDocument, readDocument } from '../../../cluster-file/cluster-document.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
 import { type HostPlaces, valueAt } from '../../../cluster-file/plain-hosts.js';
@@ -13,10 +13,10 @@ import {
   sshSchema,
   commandTimeoutSchema,
 } from '../../../cluster-file/cluster-keys.js';
-import type { SettingValue } from '../../../servers/site.js';
+import type { SettingValue } from '../../../servers/host/cluster-spec.js';
 import { address, commandsSchema, hostKeys, pathsKeys, pathsSchema } from './host-keys.js';
 import { contradictionsIn, membersWithoutHost, withHosts } from './contradictions.js';
-import { securitySchema } from '../../../servers/access/security-keys.js';
+import { securitySchema } from '../../../servers/host/access/security-keys.js';
 
 const settingSchema = z.union([z.string(), z.number(), z.boolean()]);
 

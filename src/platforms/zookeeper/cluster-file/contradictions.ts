@@ -8,7 +8,7 @@ import {
   sameEnsemble,
   sortedEnsemble,
 } from '../../../model/ensemble.js';
-import { notFoundPath } from '../../../servers/site.js';
+import { notFoundPath } from '../../../servers/host/cluster-spec.js';
 import type { PlannedHost } from '../../contract/live-cluster.js';
 import type { ClusterHost } from './host-keys.js';
 

@@ -2,7 +2,7 @@
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { formatList } from '../../../model/wording.js';
-import type { ConfiguredMember } from '../../../servers/read/read-member.js';
+import type { ConfiguredMember } from '../../../servers/member/read-member.js';
 import { containerValues } from './container-values.js';
 import type { NextContainer } from './next-container.js';
 

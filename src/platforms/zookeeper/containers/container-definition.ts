@@ -9,8 +9,8 @@ import { formatList } from '../../../model/wording.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { type HostReach, printed, readServer } from '../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../servers/host/shell-report.js';
-import type { ContainerValues, StartDefinition } from '../../../servers/read/next-options.js';
+import { outputLibrary } from '../../../servers/host/shell-libraries.js';
+import type { ContainerValues, StartDefinition } from '../../../servers/member/next-start/next-options.js';
 import type { HostView } from '../observe/host-view.js';
 
 const readDefinitionFile = shellFile(new URL('./shell/read-definition.sh', import.meta.url), [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readServerList } from '../../../servers/zoo-cfg/server-list.js';
+import { readServerList } from '../../../servers/member/zoo-cfg/server-list.js';
 import { containerValues } from './container-values.js';
 
 test.each([

@@ -1,7 +1,7 @@
 // The values that give the next container of a member its present id and server list. Pure.
 
 import { isIPv4 } from 'node:net';
-import { isWildcard, type NamedServer } from '../../../servers/zoo-cfg/named-list.js';
+import { isWildcard, type NamedServer } from '../../../servers/member/zoo-cfg/named-list.js';
 import type { ImageVariables } from './next-container.js';
 
 /**

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import type { HostView } from '../observe/host-view.js';
 
 const nextContainerFile = shellFile(new URL('./shell/next-container.sh', import.meta.url), [

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { localTransport } from '../../../remote/local.js';
 import { findAliases } from './aliases.js';
-import { type FoundMember, memberOn } from '../../../servers/discover/found-member.js';
+import { type FoundMember, memberOn } from '../../../servers/member/discover/found-member.js';
 import { serversOf } from './listed-servers.js';
 
 const { signal } = new AbortController();

@@ -6,8 +6,8 @@ import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { runHostScript, type HostReach } from '../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../servers/host/shell-report.js';
-import type { FoundMember } from '../../../servers/discover/found-member.js';
+import { outputLibrary } from '../../../servers/host/shell-libraries.js';
+import type { FoundMember } from '../../../servers/member/discover/found-member.js';
 import type { FoundServer } from './listed-servers.js';
 
 const resolveNames = shellFile(new URL('./shell/resolve-names.sh', import.meta.url), ['names']);

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { foundEnsemble, serverProcess } from '../../../../test/support/zookeeper/server-process.js';
-import { hostWith } from '../../../servers/site.js';
+import { hostWith } from '../../../servers/host/cluster-spec.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { parseGivenFile } from '../cluster-file/given-file.js';
 import { hostView } from '../observe/host-view.js';
 import { contradictions } from '../examine/file-faults.js';
 import { resolvedCluster } from './complete-cluster.js';
 import { serversOf, witnesses } from './listed-servers.js';
-import { type FoundMember, memberOn } from '../../../servers/discover/found-member.js';
-import type { ServerProcess } from '../../../servers/discover/server-process.js';
+import { type FoundMember, memberOn } from '../../../servers/member/discover/found-member.js';
+import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
 
 const list = 'server.1=zk1:2888:3888\nserver.2=zk2:2889:3889\nserver.3=zk3:2888:3888\n';
 

@@ -11,10 +11,10 @@ import type { Address } from '../../../model/ensemble.js';
 import type { Checked, Fault } from '../../../model/fault.js';
 import { capital } from '../../../model/wording.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
-import { type SettingValue, notFoundPath } from '../../../servers/site.js';
+import { type SettingValue, notFoundPath } from '../../../servers/host/cluster-spec.js';
 import type { FindEarlierFiles } from '../../contract/live-cluster.js';
 import { skippingTransport } from '../../contract/skip-unreachable.js';
-import { transportFor } from '../../../servers/connections/transport-for.js';
+import { transportFor } from '../../../servers/host/connections/transport-for.js';
 import {
   type Cluster,
   type GivenCluster,
@@ -24,20 +24,20 @@ import {
 import type { ClusterHost } from '../cluster-file/host-keys.js';
 import { type Aliases, findAliases } from './aliases.js';
 import { withEarlierFacts } from './earlier-facts.js';
-import { secureClient } from '../../../servers/access/client-access.js';
+import { secureClient } from '../../../servers/host/access/client-access.js';
 import {
   type FoundMember,
   type MemberReading,
   memberOn,
   membersIn,
   foundPorts,
-} from '../../../servers/discover/found-member.js';
-import { readServers } from '../../../servers/discover/read-servers.js';
+} from '../../../servers/member/discover/found-member.js';
+import { readServers } from '../../../servers/member/discover/read-servers.js';
 import { aloneOrNone, type FoundServer, preferRunning, serversOf, witnesses } from './listed-servers.js';
 import { besideOthers, findStoppedServer, type StoppedServer } from './stopped-server.js';
 import { rewriteFault } from './settings-writer.js';
 import { refusingCommands, commandsFor, detectService, serviceManagers } from '../managers/registry.js';
-import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
 
 /** The members, and all servers that they list. */
 export interface FoundEnsemble {

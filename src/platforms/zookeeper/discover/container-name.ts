@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { printed, readHost } from '../../../servers/host/run-script.js';
-import type { ContainerName } from '../../../servers/site.js';
+import type { ContainerName } from '../../../servers/host/cluster-spec.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { mapCommands } from '../managers/service-manager.js';
 

@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { Checked } from '../../../model/fault.js';
 import { type HostReach, runHostScript } from '../../../servers/host/run-script.js';
-import { portsAt } from '../../../servers/site.js';
+import { portsAt } from '../../../servers/host/cluster-spec.js';
 import type { EarlierFile } from '../../contract/live-cluster.js';
 import {
   type Cluster,
@@ -18,10 +18,10 @@ import {
 } from '../cluster-file/cluster-file.js';
 import { withHosts } from '../cluster-file/contradictions.js';
 import { hostView } from '../observe/host-view.js';
-import { type ObservedServer, observeHost } from '../../../servers/read/observe-host.js';
+import { type ObservedServer, observeHost } from '../../../servers/member/observe-host.js';
 import type { ClusterHost } from '../cluster-file/host-keys.js';
 import { detectService } from '../managers/registry.js';
-import type { FoundMember } from '../../../servers/discover/found-member.js';
+import type { FoundMember } from '../../../servers/member/discover/found-member.js';
 import { rewriteFault } from './settings-writer.js';
 
 /** What the files of the stopped servers tell by themselves. */

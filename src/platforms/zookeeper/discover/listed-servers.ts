@@ -12,9 +12,9 @@ import {
   type MemberReading,
   isListedAt,
   isOnOneMachine,
-} from '../../../servers/discover/found-member.js';
-import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
-import type { ListedServer } from '../../../servers/zoo-cfg/server-list.js';
+} from '../../../servers/member/discover/found-member.js';
+import { isWildcard } from '../../../servers/member/zoo-cfg/named-list.js';
+import type { ListedServer } from '../../../servers/member/zoo-cfg/server-list.js';
 
 function runs(reading: MemberReading): boolean {
   return reading.kind === 'member' && reading.member.server.pid !== 0;

@@ -4,9 +4,9 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { findServer, systemdLibrary } from '../../../servers/discover/libraries.js';
+import { findServer, systemdLibrary } from '../../../servers/member/discover/discovery-scripts.js';
 import { printed, readHost } from '../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostView } from '../observe/host-view.js';
 import { unitService } from '../managers/systemd.js';

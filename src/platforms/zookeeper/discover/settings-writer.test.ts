@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { startTimeLibrary } from '../../../servers/discover/read-servers.js';
-import { serverLibrary } from '../../../servers/host/shell-report.js';
+import { startTimeLibrary } from '../../../servers/member/discover/read-servers.js';
+import { serverLibrary } from '../../../servers/host/shell-libraries.js';
 import { serviceManagers } from '../managers/registry.js';
 import { rewriteFault } from './settings-writer.js';
 
@@ -47,8 +47,8 @@ test.each([
   utimesSync(snapshot, changedAt, changedAt);
   const script = shellScript(
     serverLibrary,
-    shellFile(new URL('../../../servers/discover/shell/say-file.sh', import.meta.url))({}),
-    shellFile(new URL('../../../servers/discover/shell/read-named-files.sh', import.meta.url), [
+    shellFile(new URL('../../../servers/member/discover/shell/say-file.sh', import.meta.url))({}),
+    shellFile(new URL('../../../servers/member/discover/shell/read-named-files.sh', import.meta.url), [
       'dynamic_file',
       'list_file',
       'data_folder',

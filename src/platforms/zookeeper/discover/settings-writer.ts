@@ -2,8 +2,8 @@
 // list. The evidence is the time of the file. The text of a start script can't tell: it can call others.
 
 import { basename } from 'node:path';
-import type { ServerProcess } from '../../../servers/discover/server-process.js';
-import { writesItsList } from '../../../servers/zoo-cfg/server-files.js';
+import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
+import { writesItsList } from '../../../servers/member/zoo-cfg/server-files.js';
 
 /** A start script writes the file within this time. A later change is that of an operator. */
 const startSeconds = 60;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { foundEnsemble, serverProcess } from '../../../../test/support/zookeeper/server-process.js';
 import { parseGivenFile } from '../cluster-file/given-file.js';
-import { memberOn } from '../../../servers/discover/found-member.js';
+import { memberOn } from '../../../servers/member/discover/found-member.js';
 import { starterText } from './starter-text.js';
 
 /** The cluster file for an ensemble of zk1 to zk3 whose files end with these lines. */

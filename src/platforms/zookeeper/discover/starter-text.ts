@@ -4,13 +4,13 @@
 import { hasSecret } from '../../../model/secrets.js';
 import { emptyQuorumWarning, emptyServersGuide } from '../../../model/empty-servers.js';
 import { capital, formatList } from '../../../model/wording.js';
-import { isSettingOn } from '../../../servers/read/read-server.js';
+import { isSettingOn } from '../../../servers/member/read-server.js';
 import type { GivenCluster } from '../cluster-file/cluster-file.js';
-import { ownersOf } from '../../../servers/read/owners.js';
+import { ownersOf } from '../../../servers/member/managing-programs.js';
 import { commandsFor, detectService } from '../managers/registry.js';
 import type { DetectedService } from '../managers/service-manager.js';
 import type { FoundEnsemble } from './complete-cluster.js';
-import { type FoundMember, plainPort } from '../../../servers/discover/found-member.js';
+import { type FoundMember, plainPort } from '../../../servers/member/discover/found-member.js';
 import { hasData } from './listed-servers.js';
 import { rewriteFault } from './settings-writer.js';
 

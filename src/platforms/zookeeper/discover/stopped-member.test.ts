@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { serverProcess } from '../../../../test/support/zookeeper/server-process.js';
-import type { ServerProcess } from '../../../servers/discover/server-process.js';
-import { memberOn } from '../../../servers/discover/found-member.js';
+import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
+import { memberOn } from '../../../servers/member/discover/found-member.js';
 import { preferRunning, serversOf, witnesses } from './listed-servers.js';
 
 const reading = (address: string, server: ServerProcess) =>

@@ -8,13 +8,13 @@ import * as z from 'zod';
 import { type Address, idOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { containerLibrary } from '../../../servers/discover/libraries.js';
+import { containerLibrary } from '../../../servers/member/discover/discovery-scripts.js';
 import { type HostReach, printed, readHost, runHostScript } from '../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../servers/host/shell-report.js';
-import { type ObservedServer, observeHost } from '../../../servers/read/observe-host.js';
+import { outputLibrary } from '../../../servers/host/shell-libraries.js';
+import { type ObservedServer, observeHost } from '../../../servers/member/observe-host.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { hostView } from '../observe/host-view.js';
-import { type FoundMember, memberWith } from '../../../servers/discover/found-member.js';
+import { type FoundMember, memberWith } from '../../../servers/member/discover/found-member.js';
 
 const findStoppedFile = shellFile(new URL('./shell/find-stopped.sh', import.meta.url));
 

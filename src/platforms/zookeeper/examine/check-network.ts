@@ -11,7 +11,7 @@ import {
   type Direction,
   type NeededConnection,
 } from '../../../servers/host/check-connections.js';
-import { dialAddress, portsAt } from '../../../servers/site.js';
+import { dialAddress, portsAt } from '../../../servers/host/cluster-spec.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { clientPortsOf, closedOnNewHost } from './client-ports.js';
 import { hostView } from '../observe/host-view.js';

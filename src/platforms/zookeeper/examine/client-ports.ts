@@ -10,12 +10,12 @@ import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { pause } from '../../../remote/pause.js';
 import { shellScript } from '../../../remote/shell-file.js';
-import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
 import { openClientPorts, portLibrary, portsScript } from '../../../servers/host/blocked-ports.js';
 import { runHostScript } from '../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../servers/host/shell-report.js';
-import type { CheckedMember } from '../../../servers/read/read-server.js';
-import { dialAddress, portsAt } from '../../../servers/site.js';
+import { outputLibrary } from '../../../servers/host/shell-libraries.js';
+import type { CheckedMember } from '../../../servers/member/read-server.js';
+import { dialAddress, portsAt } from '../../../servers/host/cluster-spec.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 
 /** The port that Succession uses on this host, and the further ones in these settings of its `zoo.cfg`. */

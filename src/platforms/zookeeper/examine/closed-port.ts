@@ -5,9 +5,9 @@ import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { printed, readHost, readServer } from '../../../servers/host/run-script.js';
 import { type Obstacle, portLibrary, portsScript } from '../../../servers/host/blocked-ports.js';
-import { outputLibrary } from '../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import type { HostView } from '../observe/host-view.js';
 
 const countResets = shellFile(new URL('./shell/count-resets.sh', import.meta.url));

@@ -10,28 +10,28 @@ import {
   checkMembers,
   type CheckedMembers,
   type MemberSource,
-} from '../../../servers/examine/check-members.js';
-import { compareProcess } from '../../../servers/examine/compare-process.js';
-import { withPlatformCheck, watchAnswers } from '../../../servers/examine/lost-answers.js';
-import { isSettingOn, hasProcess } from '../../../servers/read/read-server.js';
-import { type EnsembleRule, membersRead } from '../../../servers/examine/rules.js';
+} from '../../../servers/checks/check-members.js';
+import { compareProcess } from '../../../servers/checks/settings/compare-process.js';
+import { withPlatformCheck, watchAnswers } from '../../../servers/checks/timed-out-checks.js';
+import { isSettingOn, hasProcess } from '../../../servers/member/read-server.js';
+import { type EnsembleRule, membersRead } from '../../../servers/checks/rules.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { containerFindings } from '../containers/container-checks.js';
 import { clientReach, hostView, type HostView } from '../observe/host-view.js';
-import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
-import { ownAccessFindings } from '../../../servers/examine/own-access.js';
+import { isWildcard } from '../../../servers/member/zoo-cfg/named-list.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
+import { ownAccessFindings } from '../../../servers/checks/security/own-znode-acls.js';
 import { closedPortFindings } from './client-ports.js';
 import { checkPlannedHosts } from './check-hosts.js';
-import { fileMismatches } from '../../../servers/examine/file-checks.js';
+import { fileMismatches } from '../../../servers/checks/settings/file-mismatches.js';
 import { nameCacheFindings } from './name-checks.js';
 import { optionFindings } from './option-checks.js';
 import { ownerFaults, ownerFindings } from './owner-checks.js';
-import { settingFindings } from '../../../servers/examine/setting-checks.js';
+import { settingFindings } from '../../../servers/checks/settings/setting-checks.js';
 import { type PlainMember, readNewHost, type PlainStart, readPlainMember } from './plain-member.js';
 import { addressFindings, rightFindings, startFindings } from './start-checks.js';
-import { diskSiteOf } from '../../../servers/read/disk-site.js';
-import { plannedDiskProblems } from '../../../servers/keep/planned-disks.js';
+import { diskSiteOf } from '../../../servers/storage/disk-access.js';
+import { plannedDiskProblems } from '../../../servers/storage/retention/planned-retention.js';
 
 type ExaminedHosts = ClusterHosts & Pick<MemberSource<PlainMember>, 'readings'>;
 

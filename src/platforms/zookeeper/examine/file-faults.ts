@@ -5,16 +5,16 @@ import { tlsRemedy } from '../../../clients/zookeeper/observe-service.js';
 import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { type Address, describeEnsemble, type Ensemble } from '../../../model/ensemble.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
-import { acceptsListedHostsOnly } from '../../../servers/read/observe-host.js';
+import { acceptsListedHostsOnly } from '../../../servers/member/observe-host.js';
 import { isByReconfiguration } from '../../../planner/work/stage-work.js';
-import { hostListed } from '../../../servers/site.js';
+import { hostListed } from '../../../servers/host/cluster-spec.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { type HostView, hostView } from '../observe/host-view.js';
-import { plainPort } from '../../../servers/discover/found-member.js';
+import { plainPort } from '../../../servers/member/discover/found-member.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';
-import { isSettingOn } from '../../../servers/read/read-server.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import type { ListedServer } from '../../../servers/zoo-cfg/server-list.js';
+import { isSettingOn } from '../../../servers/member/read-server.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
+import type { ListedServer } from '../../../servers/member/zoo-cfg/server-list.js';
 import { type MemberFiles, withList } from '../server-list/with-list.js';
 import {
   addressDifferences,
@@ -22,7 +22,7 @@ import {
   placeDifferences,
   settingDifferences,
 } from './setting-differences.js';
-import { listOf, type ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import { listOf, type ServerFiles } from '../../../servers/member/zoo-cfg/server-files.js';
 
 /** The files on each host that answered; null: the host has no `zoo.cfg`. */
 export type FilesOfHosts = ReadonlyMap<Address, ServerFiles | null>;

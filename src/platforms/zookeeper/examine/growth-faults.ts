@@ -9,22 +9,22 @@ import { unreadRemedy } from '../../../engine/contract/verdict.js';
 import { isLoopback } from '../../../model/address.js';
 import { observerChangeOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { isSettingOn } from '../../../servers/read/read-server.js';
+import { isSettingOn } from '../../../servers/member/read-server.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import { parseSocketAddress } from '../../../servers/host/socket-address.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import { type HostView, hostView } from '../observe/host-view.js';
-import type { ObservedServer } from '../../../servers/read/observe-host.js';
-import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import type { ObservedServer } from '../../../servers/member/observe-host.js';
+import { isWildcard } from '../../../servers/member/zoo-cfg/named-list.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
 import {
   listFileOf,
   listOf,
   type ServerFiles,
   writesItsList,
-} from '../../../servers/zoo-cfg/server-files.js';
-import { standaloneLines } from '../../../servers/zoo-cfg/standalone.js';
+} from '../../../servers/member/zoo-cfg/server-files.js';
+import { standaloneLines } from '../../../servers/member/zoo-cfg/standalone.js';
 import { withList } from '../server-list/with-list.js';
 
 const readStandaloneFile = shellFile(new URL('../shell/read-standalone.sh', import.meta.url), [

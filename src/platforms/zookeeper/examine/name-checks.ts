@@ -7,8 +7,8 @@ import { memberFinding, type MemberFinding } from '../../../engine/contract/memb
 import { isIpAddress } from '../../../model/address.js';
 import { resolvesNamesAgain } from '../../../model/family.js';
 import { formatList } from '../../../model/wording.js';
-import { restartRemedy } from '../../../servers/read/read-server.js';
-import { cacheSecondsOf, shortCacheSeconds } from '../../../servers/read/name-cache.js';
+import { restartRemedy } from '../../../servers/member/read-server.js';
+import { cacheSecondsOf, shortCacheSeconds } from '../../../servers/member/dns-cache.js';
 import type { PlainMember } from './plain-member.js';
 
 export function nameCacheFindings(members: readonly PlainMember[]): readonly MemberFinding[] {

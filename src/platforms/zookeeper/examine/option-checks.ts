@@ -2,8 +2,8 @@
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { bytesWords, formatList } from '../../../model/wording.js';
-import { effectiveSettings } from '../../../servers/read/read-server.js';
-import { bufferBytesOf } from '../../../servers/examine/large-transactions.js';
+import { effectiveSettings } from '../../../servers/member/read-server.js';
+import { bufferBytesOf } from '../../../servers/checks/data/large-transactions.js';
 import type { PlainMember } from './plain-member.js';
 
 export function optionFindings(members: readonly PlainMember[]): readonly MemberFinding[] {

@@ -2,7 +2,7 @@
 
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
-import { type Owner, ownersOf } from '../../../servers/read/owners.js';
+import { type Owner, ownersOf } from '../../../servers/member/managing-programs.js';
 import type { PlainMember, PlainStart } from './plain-member.js';
 
 function ownersOn({ view, start }: PlainStart, text: string): readonly Owner[] {

@@ -4,17 +4,17 @@ import type { ExamRequest } from '../../../engine/contract/examination.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { serverLibrary } from '../../../servers/host/shell-report.js';
+import { serverLibrary } from '../../../servers/host/shell-libraries.js';
 import {
   asServerLibrary,
   hasProcess,
   serverSchema,
   tryAccessText,
-} from '../../../servers/read/read-server.js';
-import { hostRemedy } from '../../../servers/host/host-remedy.js';
+} from '../../../servers/member/read-server.js';
+import { hostRemedy } from '../../../servers/checks/host-remedy.js';
 import { readServer, printed, type KnownHost } from '../../../servers/host/run-script.js';
-import { hostScript } from '../../../servers/read/host-script.js';
-import type { ObservedServer } from '../../../servers/read/observe-host.js';
+import { hostScript } from '../../../servers/member/host-script.js';
+import type { ObservedServer } from '../../../servers/member/observe-host.js';
 import {
   type ConfiguredMember,
   readMember,
@@ -22,7 +22,7 @@ import {
   startSchema,
   type ServerStarter,
   nextStartScript,
-} from '../../../servers/read/read-member.js';
+} from '../../../servers/member/read-member.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { wildcardRemedy } from '../containers/container-checks.js';
 import { readContainerDefinition } from '../containers/container-definition.js';

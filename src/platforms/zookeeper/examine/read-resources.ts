@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
-import { bootLibrary } from '../../../servers/discover/libraries.js';
+import { bootLibrary } from '../../../servers/member/discover/discovery-scripts.js';
 import {
   lackingSpace,
   lackWords,
@@ -11,12 +11,12 @@ import {
   spaceRemedy,
   spaceSchema,
   type SpaceUse,
-} from '../../../servers/examine/free-space.js';
-import { asServerLibrary } from '../../../servers/read/read-server.js';
+} from '../../../servers/host/free-space.js';
+import { asServerLibrary } from '../../../servers/member/read-server.js';
 import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import type { HostView } from '../observe/host-view.js';
 import { requiredCommands } from '../managers/service-manager.js';
 import { formatList } from '../../../model/wording.js';

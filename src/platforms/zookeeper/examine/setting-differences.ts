@@ -8,10 +8,10 @@ import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { acceptsHosts } from '../cluster-file/contradictions.js';
 import type { HostView } from '../observe/host-view.js';
-import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
+import { isWildcard } from '../../../servers/member/zoo-cfg/named-list.js';
 import { ownValue } from '../server-list/own-value.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import { listOf, type ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
+import { listOf, type ServerFiles } from '../../../servers/member/zoo-cfg/server-files.js';
 import type { MemberFiles } from '../server-list/with-list.js';
 
 /**

@@ -2,8 +2,8 @@
 
 import { memberFinding, type MemberFinding, unchecked } from '../../../engine/contract/member-checks.js';
 import { isLoopback } from '../../../model/address.js';
-import { isSettingOn, restartRemedy } from '../../../servers/read/read-server.js';
-import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
+import { isSettingOn, restartRemedy } from '../../../servers/member/read-server.js';
+import { isWildcard } from '../../../servers/member/zoo-cfg/named-list.js';
 import { wildcardRemedy } from '../containers/container-checks.js';
 import type { PlainMember, PlainStart } from './plain-member.js';
 

@@ -9,12 +9,12 @@ import { hasSecret } from '../../../model/secrets.js';
 import { formatList } from '../../../model/wording.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { commandOf, findServer, bootLibrary } from '../../../servers/discover/libraries.js';
+import { commandOf, findServer, bootLibrary } from '../../../servers/member/discover/discovery-scripts.js';
 import { copyRemedy, processCommands, readyCommand, sameShell } from './commands.js';
 import { exampleCommands } from './example-commands.js';
 import { initScriptLibrary } from './init-script.js';
 import { type ManualKind, startEnvironment } from './start-environment.js';
-import { type ServerProcess, variableIn } from '../../../servers/discover/server-process.js';
+import { type ServerProcess, variableIn } from '../../../servers/member/discover/server-process.js';
 import {
   knownService,
   type DetectedService,

@@ -5,8 +5,8 @@
 
 import { quote } from '../../../remote/quote.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { commandOf } from '../../../servers/discover/libraries.js';
-import type { ServerProcess } from '../../../servers/discover/server-process.js';
+import { commandOf } from '../../../servers/member/discover/discovery-scripts.js';
+import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
 import type { ServiceCommands } from './service-manager.js';
 
 const stoppedServiceFile = shellFile(new URL('./shell/stopped-service.sh', import.meta.url));

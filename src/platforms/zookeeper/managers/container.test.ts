@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { standInProgram } from '../../../../test/support/stand-in-program.js';
 import { shellScript } from '../../../remote/shell-file.js';
-import { containerLibrary } from '../../../servers/discover/libraries.js';
+import { containerLibrary } from '../../../servers/member/discover/discovery-scripts.js';
 import { containerCommands } from './container.js';
 
 /** As `systemctl show` prints a unit. */

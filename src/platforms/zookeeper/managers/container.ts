@@ -3,10 +3,10 @@
 import { formatList } from '../../../model/wording.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { commandOf } from '../../../servers/discover/libraries.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { commandOf } from '../../../servers/member/discover/discovery-scripts.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
 import { readyCommand } from './commands.js';
-import type { ServerProcess } from '../../../servers/discover/server-process.js';
+import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
 import {
   type Container,
   type DetectedService,

@@ -2,7 +2,7 @@
 
 import { basename, dirname } from 'node:path';
 import { shellWord } from '../../../model/shell-word.js';
-import type { ServerProcess } from '../../../servers/discover/server-process.js';
+import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
 
 /** One line of YAML, which starts the server with the script of its distribution, as the owner of its data. */
 export function exampleCommands({ zkServer, kafkaScript, configuration, data, user }: ServerProcess): string {

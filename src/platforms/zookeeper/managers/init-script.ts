@@ -3,9 +3,9 @@
 import { basename } from 'node:path';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
-import { commandOf, findServer } from '../../../servers/discover/libraries.js';
+import { commandOf, findServer } from '../../../servers/member/discover/discovery-scripts.js';
 import { copyRemedy, processCommands, readyCommand, sameShell } from './commands.js';
-import type { ServerProcess } from '../../../servers/discover/server-process.js';
+import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
 import { knownService, type ServiceCommands, type ServiceManager } from './service-manager.js';
 
 const initScriptFile = shellFile(new URL('./shell/init-script.sh', import.meta.url));

@@ -2,9 +2,9 @@
 
 import { basename } from 'node:path';
 import { quote } from '../../../remote/quote.js';
-import { findServer } from '../../../servers/discover/libraries.js';
+import { findServer } from '../../../servers/member/discover/discovery-scripts.js';
 import { copyRemedy, processCommands, readyCommand } from './commands.js';
-import { type ServerProcess, variableIn } from '../../../servers/discover/server-process.js';
+import { type ServerProcess, variableIn } from '../../../servers/member/discover/server-process.js';
 import { knownService, type ServiceCommands, type ServiceManager } from './service-manager.js';
 
 /** Recognizes a server by a script for `openrc-run`. Other scripts belong to init-script.ts. */

@@ -1,12 +1,12 @@
 // Finds out what starts and stops a server. The evidence is its process, not a list of usual names. Pure.
 
-import { findServer } from '../../../servers/discover/libraries.js';
+import { findServer } from '../../../servers/member/discover/discovery-scripts.js';
 import { byHand } from './by-hand.js';
 import { containerCommands, containers } from './container.js';
 import { initScript } from './init-script.js';
 import { openrc } from './openrc.js';
 import { runit } from './runit.js';
-import type { ServerProcess } from '../../../servers/discover/server-process.js';
+import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
 import {
   type DetectedService,
   type ServiceCommands,

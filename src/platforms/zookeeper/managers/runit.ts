@@ -1,7 +1,7 @@
 // Servers that runit runs.
 
 import { quote } from '../../../remote/quote.js';
-import { findServer } from '../../../servers/discover/libraries.js';
+import { findServer } from '../../../servers/member/discover/discovery-scripts.js';
 import { copyRemedy, processCommands, readyCommand, stoppedProbe, stoppedService } from './commands.js';
 import { knownService, type ServiceCommands, type ServiceManager } from './service-manager.js';
 

@@ -2,9 +2,9 @@
 // registry.ts.
 
 import type * as z from 'zod';
-import type { ContainerName } from '../../../servers/site.js';
+import type { ContainerName } from '../../../servers/host/cluster-spec.js';
 import type { commandsSchema } from '../cluster-file/host-keys.js';
-import type { ServerProcess } from '../../../servers/discover/server-process.js';
+import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
 
 /** The key `commands` of the cluster file. */
 export type ServiceCommands = z.infer<typeof commandsSchema>;

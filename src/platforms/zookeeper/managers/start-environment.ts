@@ -4,11 +4,16 @@
 // exported: `zkEnv.sh` puts the heap in front of `SERVER_JVMFLAGS`. Passed on, such a value would override the edited files.
 
 import { hasSecret } from '../../../model/secrets.js';
-import { type ServerProcess, variableIn } from '../../../servers/discover/server-process.js';
-import { heapBytesOf } from '../../../servers/examine/small-heap.js';
-import { overwrittenVariables } from '../../../servers/read/next-options.js';
-import { optionValue } from '../../../servers/read/option-values.js';
-import { defaultHeaps, optionsIn, type StartFile, statementsIn } from '../../../servers/read/start-files.js';
+import { type ServerProcess, variableIn } from '../../../servers/member/discover/server-process.js';
+import { heapBytesOf } from '../../../servers/member/heap-size.js';
+import { overwrittenVariables } from '../../../servers/member/next-start/next-options.js';
+import { optionValue } from '../../../servers/member/next-start/option-values.js';
+import {
+  defaultHeaps,
+  optionsIn,
+  type StartFile,
+  statementsIn,
+} from '../../../servers/member/next-start/start-files.js';
 
 /** `kafka`: with `zookeeper-server-start`. `command`: with Java itself, or with a script that was not found. */
 export type ManualKind = 'zkServer.sh' | 'kafka' | 'command';

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { standInProgram } from '../../../../test/support/stand-in-program.js';
-import { lineForHost } from '../../../servers/connections/line-for-host.js';
+import { lineForHost } from '../../../servers/host/connections/command-line-for-host.js';
 import { processCommands } from './commands.js';
 import { bareStart } from './start-line.js';
 import { unitService } from './systemd.js';

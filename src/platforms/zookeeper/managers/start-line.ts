@@ -2,7 +2,7 @@
 
 import type { Address } from '../../../model/ensemble.js';
 import { hasSecret } from '../../../model/secrets.js';
-import { lineForHost } from '../../../servers/connections/line-for-host.js';
+import { lineForHost } from '../../../servers/host/connections/command-line-for-host.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { hostView } from '../observe/host-view.js';
 import type { ServiceCommands } from './service-manager.js';

@@ -2,10 +2,10 @@
 
 import { quote } from '../../../remote/quote.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { commandOf, findServer } from '../../../servers/discover/libraries.js';
-import { attributesLibrary } from '../../../servers/host/shell-report.js';
+import { commandOf, findServer } from '../../../servers/member/discover/discovery-scripts.js';
+import { attributesLibrary } from '../../../servers/host/shell-libraries.js';
 import { processCommands, readyCommand, stoppedProbe, stoppedService } from './commands.js';
-import { variableIn } from '../../../servers/discover/server-process.js';
+import { variableIn } from '../../../servers/member/discover/server-process.js';
 import { knownService, type ServiceCommands, type ServiceManager } from './service-manager.js';
 
 const autostartFile = shellFile(new URL('./shell/supervisord.sh', import.meta.url), [

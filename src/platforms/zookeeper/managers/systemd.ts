@@ -1,9 +1,9 @@
 // Servers that a systemd unit runs.
 
 import { quote } from '../../../remote/quote.js';
-import { commandOf, findServer, systemdLibrary } from '../../../servers/discover/libraries.js';
+import { commandOf, findServer, systemdLibrary } from '../../../servers/member/discover/discovery-scripts.js';
 import { copyRemedy, processCommands, readyCommand } from './commands.js';
-import type { ServerProcess } from '../../../servers/discover/server-process.js';
+import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
 import type { KnownService, ServiceManager } from './service-manager.js';
 
 /** Recognizes a server by its control group. */

@@ -8,7 +8,7 @@ import { fakePlatform, put, runningMember } from '../../../../test/support/zooke
 import type { Move } from '../../../planner/work/move.js';
 import { localTransport } from '../../../remote/local.js';
 import { viewOf } from '../observe/host-view.js';
-import { targetOn } from '../recovery/host-site.js';
+import { targetOn } from '../recovery/host-driver.js';
 import { carryBackup } from '../tasks/backup/carry-backup.js';
 import { moveName } from './move-name.js';
 import { installMoved } from './move-server.js';

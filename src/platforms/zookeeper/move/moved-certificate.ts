@@ -7,12 +7,12 @@ import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import { hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { addressesIn, type Ensemble } from '../../../model/ensemble.js';
 import type { Move } from '../../../planner/work/move.js';
-import { isSettingOn } from '../../../servers/read/read-server.js';
+import { isSettingOn } from '../../../servers/member/read-server.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { readPlainMember } from '../examine/plain-member.js';
 import { clientReach } from '../observe/host-view.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
-import { futureNameProblem } from '../../../servers/examine/quorum-certificates.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
+import { futureNameProblem } from '../../../servers/checks/security/quorum-certificates.js';
 
 /** Null if nothing is wrong, or the servers use no TLS. The seed must run. Read-only. */
 export async function movedCertificateFault(

@@ -3,14 +3,14 @@
 import { bracketed, syntaxOf } from '../../../clients/zookeeper/server-value.js';
 import { type Ensemble, ensembleOf, idOf } from '../../../model/ensemble.js';
 import type { Move } from '../../../planner/work/move.js';
-import { isWildcard } from '../../../servers/zoo-cfg/named-list.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { isWildcard } from '../../../servers/member/zoo-cfg/named-list.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { hostView } from '../observe/host-view.js';
 import { withSettings } from '../server-list/edit-settings.js';
 import { newMemberFiles } from '../server-list/new-member-files.js';
 import { asVoter, withRole } from '../server-list/seed-files.js';
-import { listOf, type ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import { listOf, type ServerFiles } from '../../../servers/member/zoo-cfg/server-files.js';
 import { type MemberFiles, type NewMemberFiles, withList } from '../server-list/with-list.js';
 
 /** The settings with an address at which the server listens. The member's name does not lead to the seed. */

@@ -7,7 +7,7 @@ import type { Move } from '../../../planner/work/move.js';
 import { withLimit } from '../../../time/limit.js';
 import { fenceStopped } from '../actions/fence.js';
 import type { ActionTarget } from '../actions/run-script.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
 import { machineName, onMachine } from './read-machine.js';
 
 /** The ensemble is one member short meanwhile. */

@@ -12,7 +12,7 @@ import { shellFile } from '../../../remote/shell-file.js';
 import type { KnownMachine } from '../../../remote/transport.js';
 import { type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import { hostView } from '../observe/host-view.js';
 
 const readMachineFile = shellFile(new URL('./shell/read-machine.sh', import.meta.url), ['names']);

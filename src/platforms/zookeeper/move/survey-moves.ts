@@ -12,7 +12,7 @@ import type { Machines } from '../../../remote/transport.js';
 import type { OrFaults } from '../../contract/live-cluster.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { acceptsHosts, withHosts } from '../cluster-file/contradictions.js';
-import { cacheSecondsOn, shortCacheSeconds } from '../../../servers/read/name-cache.js';
+import { cacheSecondsOn, shortCacheSeconds } from '../../../servers/member/dns-cache.js';
 import { resolvedOn, type MachineReading, onMachine, readMachine } from './read-machine.js';
 
 /** `servers`: the members and observers whose hosts can be asked. */

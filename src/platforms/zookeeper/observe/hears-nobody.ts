@@ -9,9 +9,9 @@ import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
-import { portsAt } from '../../../servers/site.js';
+import { portsAt } from '../../../servers/host/cluster-spec.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import { hostView } from './host-view.js';
 
 const readSocketsFile = shellFile(new URL('../shell/read-sockets.sh', import.meta.url), ['server_ports']);

@@ -4,9 +4,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { invariant } from '../../../model/invariant.js';
 import { type Address, type Ensemble, ensembleOf } from '../../../model/ensemble.js';
 import type { ClientReach } from '../../../clients/zookeeper/access.js';
-import { siteReach } from '../../../servers/access/client-access.js';
-import { connectorOver } from '../../../servers/connections/cluster-connector.js';
-import { transportFor } from '../../../servers/connections/transport-for.js';
+import { siteReach } from '../../../servers/host/access/client-access.js';
+import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
+import { transportFor } from '../../../servers/host/connections/transport-for.js';
 import {
   type SettingValue,
   type ServerView,
@@ -14,7 +14,7 @@ import {
   templateValues,
   fillTemplate,
   serverView,
-} from '../../../servers/site.js';
+} from '../../../servers/host/cluster-spec.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { mapCommands, requiredCommands } from '../managers/service-manager.js';
 import { systemdUnit } from '../managers/systemd.js';

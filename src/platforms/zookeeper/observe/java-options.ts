@@ -4,10 +4,10 @@
 import type { Address } from '../../../model/ensemble.js';
 import { isSecretSetting } from '../../../model/secrets.js';
 import { formatList } from '../../../model/wording.js';
-import { javaOptions, type JavaOptions } from '../../../servers/read/java-options.js';
+import { javaOptions, type JavaOptions } from '../../../servers/member/java-options.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import type { HostView } from './host-view.js';
-import { usualBufferBytes } from '../../../servers/examine/large-transactions.js';
+import { usualBufferBytes } from '../../../servers/checks/data/large-transactions.js';
 
 /**
  * The settings that a running server will have after a restart with the `further` lines in its `zooCfg`.

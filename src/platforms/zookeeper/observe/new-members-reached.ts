@@ -14,11 +14,11 @@ import {
   obstacleText,
   openClientPorts,
 } from '../../../servers/host/blocked-ports.js';
-import { portsAt } from '../../../servers/site.js';
+import { portsAt } from '../../../servers/host/cluster-spec.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import { hostView } from './host-view.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
 import { openAllPorts, pathBetween } from '../examine/check-network.js';
 import { clientPortsOf, closedOnNewHost } from '../examine/client-ports.js';
 import { quorumPortObstacle } from '../examine/closed-port.js';

@@ -10,7 +10,7 @@ import {
   hostScript,
   secondServerLibrary,
   serverLogLibrary,
-} from '../../../servers/read/host-script.js';
+} from '../../../servers/member/host-script.js';
 import { type HostView, hostView } from './host-view.js';
 
 const readSeedFile = shellFile(new URL('../shell/read-seed.sh', import.meta.url), [

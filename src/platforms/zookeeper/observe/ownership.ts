@@ -1,10 +1,10 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { unknownOwnership, type Ownership } from '../../../servers/change/change-files.js';
+import { unknownOwnership, type Ownership } from '../../../servers/actions/change-scripts.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import { hostView } from './host-view.js';
 
 const readOwnersFile = shellFile(new URL('../shell/read-owners.sh', import.meta.url));

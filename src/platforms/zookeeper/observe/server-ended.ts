@@ -5,7 +5,7 @@ import type { GateMoment } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { isUnheard, unheardConditions } from './hears-nobody.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
 
 /** The wait before the first poll of the host, and between two polls. Most servers serve before the first. */
 const pollMs = 2000;

@@ -8,7 +8,7 @@ import { planFrom, zookeeperRequest } from '../../../../test/support/run-model/p
 import { fakePlatform, put, runningMember } from '../../../../test/support/zookeeper/fake-host.js';
 import { type RestartAction, stampOf } from '../../../engine/contract/action.js';
 import { localTransport } from '../../../remote/local.js';
-import { targetOn } from '../recovery/host-site.js';
+import { targetOn } from '../recovery/host-driver.js';
 import { reconfigurationTasks } from './key-tasks.js';
 import { restartFor } from './restart-server.js';
 

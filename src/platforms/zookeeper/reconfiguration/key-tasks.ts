@@ -20,7 +20,7 @@ import { savedFileName } from '../actions/restart.js';
 import { runScript } from '../actions/run-script.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { withSettings } from '../server-list/edit-settings.js';
-import { versionInName, writesItsList } from '../../../servers/zoo-cfg/server-files.js';
+import { versionInName, writesItsList } from '../../../servers/member/zoo-cfg/server-files.js';
 import type { MemberFiles } from '../server-list/with-list.js';
 
 const writeKeyFile = shellFile(new URL('./shell/write-key.sh', import.meta.url), ['save_as']);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clusterOf } from '../../../../test/support/zookeeper/plain-cluster.js';
 import { hostView } from '../observe/host-view.js';
-import type { ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import type { ServerFiles } from '../../../servers/member/zoo-cfg/server-files.js';
 import type { MemberFiles } from '../server-list/with-list.js';
 import { differingLines, superUserProblems } from './check-members.js';
 import { formerFiles } from './restart-server.js';

@@ -9,15 +9,19 @@ import { addressesIn } from '../../../model/ensemble.js';
 import { settingsOf } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
-import { propertyLines } from '../../../servers/zoo-cfg/properties.js';
-import { isListLine } from '../../../servers/zoo-cfg/server-list.js';
+import { propertyLines } from '../../../servers/member/zoo-cfg/properties.js';
+import { isListLine } from '../../../servers/member/zoo-cfg/server-list.js';
 import { readMemberFiles } from '../actions/prepare-files.js';
 import { restartServer, restartWithFiles, savedFileName } from '../actions/restart.js';
 import { type ActionTarget, runScript } from '../actions/run-script.js';
-import { hostScript } from '../../../servers/read/host-script.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
+import { hostScript } from '../../../servers/member/host-script.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
 import { withSettings } from '../server-list/edit-settings.js';
-import { type ServerFiles, versionInName, writesItsList } from '../../../servers/zoo-cfg/server-files.js';
+import {
+  type ServerFiles,
+  versionInName,
+  writesItsList,
+} from '../../../servers/member/zoo-cfg/server-files.js';
 import { type HostUnknown } from '../../../engine/contract/observation.js';
 import { type HostView } from '../observe/host-view.js';
 import { type ClusterHosts } from '../cluster-file/cluster-file.js';

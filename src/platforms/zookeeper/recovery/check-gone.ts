@@ -8,12 +8,12 @@ import { shellScript } from '../../../remote/shell-file.js';
 import { portLibrary, portsScript } from '../../../servers/host/blocked-ports.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
 import { runHostScript } from '../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import { recoverCommandLine, type RecoveryRequest } from '../../../servers/recovery/recovery-request.js';
-import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { hostView } from '../observe/host-view.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
 
 /** What shows that a gone host is there. `seen` follows its address in a sentence. */
 interface SignOfLife {

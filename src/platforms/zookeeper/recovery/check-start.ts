@@ -5,12 +5,16 @@ import { hostFault, type HostProblem } from '../../../engine/contract/host-probl
 import { isDefect, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { findingsIn } from '../../../engine/contract/verdict.js';
 import type { Address } from '../../../model/ensemble.js';
-import type { NextOptions } from '../../../servers/read/next-options.js';
-import type { DiskContent } from '../../../servers/disk/disk-content.js';
-import { checkKeyFiles } from '../../../servers/examine/check-files.js';
-import { ruleVerdicts } from '../../../servers/examine/rules.js';
-import { isSettingOn, hasProcess } from '../../../servers/read/read-server.js';
-import { type LastingCause, loggedCauses, lastingCauses } from '../../../servers/recovery/check-target.js';
+import type { NextOptions } from '../../../servers/member/next-start/next-options.js';
+import type { DiskContent } from '../../../servers/storage/disk/disk-content.js';
+import { checkKeyFiles } from '../../../servers/checks/security/check-key-files.js';
+import { ruleVerdicts } from '../../../servers/checks/rules.js';
+import { isSettingOn, hasProcess } from '../../../servers/member/read-server.js';
+import {
+  type LastingCause,
+  loggedCauses,
+  lastingCauses,
+} from '../../../servers/recovery/preflight/check-target.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { containerFindings } from '../containers/container-checks.js';
 import { newHostFindings, plainRules } from '../examine/examine-ensemble.js';

@@ -5,8 +5,12 @@ import { hostFault, type HostProblem } from '../../../engine/contract/host-probl
 import { unreadFinding, unreadRemedy } from '../../../engine/contract/verdict.js';
 import { defectFault } from '../../../engine/observe/member-problems.js';
 import { addressesIn, sameEnsemble } from '../../../model/ensemble.js';
-import { watchAnswers } from '../../../servers/examine/lost-answers.js';
-import { lacksSnapshot, checkClientPort, checkSpace } from '../../../servers/recovery/check-target.js';
+import { watchAnswers } from '../../../servers/checks/timed-out-checks.js';
+import {
+  lacksSnapshot,
+  checkClientPort,
+  checkSpace,
+} from '../../../servers/recovery/preflight/check-target.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
 import { serviceFaults } from '../containers/limits.js';
 import { networkFaults } from '../examine/check-network.js';
@@ -18,9 +22,9 @@ import {
   readResources,
 } from '../examine/read-resources.js';
 import { missingFiles } from '../security/member-files.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
-import { connectorOver } from '../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
 import { type CheckedStarts, checkStarts, type StartingHosts } from './check-start.js';
 import type { FoundHost } from './read-hosts.js';
 import { recoveredFiles, type RecoveredServers } from './recovered-files.js';

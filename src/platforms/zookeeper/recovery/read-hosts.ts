@@ -5,12 +5,16 @@
 // form a second quorum.
 
 import { type Address, addressesIn } from '../../../model/ensemble.js';
-import { type AnsweringHost, type MissingHost, readHostState } from '../../../servers/recovery/host-state.js';
+import {
+  type AnsweringHost,
+  type MissingHost,
+  readHostState,
+} from '../../../servers/recovery/preflight/host-state.js';
 import type { PlannedHost } from '../../contract/live-cluster.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { type HostView, viewOf } from '../observe/host-view.js';
 import { zookeeperPlatform } from '../platform.js';
-import type { ReadingHosts } from '../../../servers/recovery/read-sources.js';
+import type { ReadingHosts } from '../../../servers/recovery/source/read-sources.js';
 
 /** A host that has answered, with its entry of the cluster file. */
 export type FoundHost = AnsweringHost & { readonly view: HostView };

@@ -4,7 +4,7 @@ import { failed } from '../../../engine/contract/outcome.js';
 import { type Address, type Ensemble, idOf } from '../../../model/ensemble.js';
 import { firstStartFiles, type ListOfServer } from '../actions/prepare-files.js';
 import type { ActionTarget } from '../actions/run-script.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
 import { withEnsembleLimits } from '../server-list/with-list.js';
 
 /** The servers after a recovery, and the hosts whose files can be the model for a host without any. */

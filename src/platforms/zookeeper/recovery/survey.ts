@@ -18,16 +18,16 @@ import {
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { checkGone } from './check-gone.js';
 import { checkTargets, otherFolders } from './check-targets.js';
-import { examineTree } from '../../../servers/recovery/examine-tree.js';
-import { findSource } from '../../../servers/recovery/find-source.js';
+import { examineTree } from '../../../servers/recovery/preflight/check-source-tree.js';
+import { findSource } from '../../../servers/recovery/source/find-source.js';
 import { type AddHosts, findHosts, type FoundHosts, listsOneOf, type FoundHost } from './read-hosts.js';
-import { forgetReadings, type ReadingHosts } from '../../../servers/recovery/read-sources.js';
+import { forgetReadings, type ReadingHosts } from '../../../servers/recovery/source/read-sources.js';
 import {
   foreignRecovery,
   leadersAmong,
   surveyResult,
   withDisks,
-} from '../../../servers/recovery/survey-result.js';
+} from '../../../servers/recovery/preflight/survey-result.js';
 
 /** Read-only; never throws because of a host. */
 export async function surveyEnsemble(

@@ -21,9 +21,9 @@ import {
   rollingWorkOf,
 } from '../../../planner/work/stage-work.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import type { ObservedServer } from '../../../servers/read/observe-host.js';
+import type { ObservedServer } from '../../../servers/member/observe-host.js';
 import { type PlainMember, readPlainMember } from '../examine/plain-member.js';
-import { certificateProblems } from '../../../servers/examine/quorum-certificates.js';
+import { certificateProblems } from '../../../servers/checks/security/quorum-certificates.js';
 import { loginProblems } from './quorum-logins.js';
 import { reconfigurationProblems } from '../reconfiguration/check-members.js';
 import { shownSetting } from '../../../model/secrets.js';

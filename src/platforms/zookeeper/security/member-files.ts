@@ -4,13 +4,13 @@ import * as z from 'zod';
 import { shellFile } from '../../../remote/shell-file.js';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
-import { javaOptions } from '../../../servers/read/java-options.js';
+import { javaOptions } from '../../../servers/member/java-options.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import type { HostView } from '../observe/host-view.js';
 import { ownValue } from '../server-list/own-value.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
-import { storesInUse } from '../../../servers/examine/check-files.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
+import { storesInUse } from '../../../servers/checks/security/check-key-files.js';
 
 /** A path, and the setting or Java option that names it. */
 interface NamedFile {

@@ -4,9 +4,9 @@ import * as z from 'zod';
 import type { PasswordLogins } from '../../../model/change/release-notes.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../../servers/host/run-script.js';
-import { javaOptions } from '../../../servers/read/java-options.js';
+import { javaOptions } from '../../../servers/member/java-options.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import type { HostView } from '../observe/host-view.js';
 
 const readFile = shellFile(new URL('../shell/read-password-logins.sh', import.meta.url), ['jaas_file']);

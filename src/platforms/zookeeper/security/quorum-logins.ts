@@ -4,8 +4,8 @@ import { randomUUID } from 'node:crypto';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { compareVersions } from '../../../model/change/upgrade.js';
 import { formatList } from '../../../model/wording.js';
-import { isInFipsMode } from '../../../servers/examine/quorum-certificates.js';
-import { askJava, pathIn } from '../../../servers/java/ask-java.js';
+import { isInFipsMode } from '../../../servers/checks/security/quorum-certificates.js';
+import { askJava, pathIn } from '../../../servers/storage/java/run-java.js';
 import type { HostReach } from '../../../servers/host/run-script.js';
 import type { PlainMember } from '../examine/plain-member.js';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { withSettings } from './edit-settings.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
 
 test.each([
   ['a changed value', '# ours\r\ntickTime = 2000\r\nx=1', '# ours\r\ntickTime = 3000\r\nx=1'],

@@ -6,7 +6,7 @@ import {
   lineEndOf,
   type PropertyLine,
   propertyLines,
-} from '../../../servers/zoo-cfg/properties.js';
+} from '../../../servers/member/zoo-cfg/properties.js';
 
 /** The text with these values. All other lines stay byte for byte. A new key gets a line at the end. */
 export function withSettings(text: string, settings: Readonly<Record<string, string>>): string {

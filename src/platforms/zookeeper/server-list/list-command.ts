@@ -6,11 +6,11 @@ import { shellFile } from '../../../remote/shell-file.js';
 import { runHostScript } from '../../../servers/host/run-script.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
-import { hostScript } from '../../../servers/read/host-script.js';
+import { hostScript } from '../../../servers/member/host-script.js';
 import type { HostView } from '../observe/host-view.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
-import type { NamedServer } from '../../../servers/zoo-cfg/named-list.js';
-import { listOf, type ServerFiles, writesItsList } from '../../../servers/zoo-cfg/server-files.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
+import type { NamedServer } from '../../../servers/member/zoo-cfg/named-list.js';
+import { listOf, type ServerFiles, writesItsList } from '../../../servers/member/zoo-cfg/server-files.js';
 
 const markOutdatedFile = shellFile(new URL('../shell/mark-outdated.sh', import.meta.url));
 

@@ -8,7 +8,7 @@ import { type Cluster, parseClusterFile } from '../cluster-file/cluster-file.js'
 import { type HostView, hostView } from '../observe/host-view.js';
 import { listFaults, contradictions } from '../examine/file-faults.js';
 import { newMemberFiles } from './new-member-files.js';
-import { listOf, type ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import { listOf, type ServerFiles } from '../../../servers/member/zoo-cfg/server-files.js';
 import type { MemberFiles } from './with-list.js';
 
 function viewOf(cluster: Cluster, address: Address): HostView {

@@ -3,11 +3,11 @@
 import { type Address, type Ensemble, sameEnsemble } from '../../../model/ensemble.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { bracketed, syntaxOf } from '../../../clients/zookeeper/server-value.js';
-import { dialAddress, hostWith, portsAt } from '../../../servers/site.js';
+import { dialAddress, hostWith, portsAt } from '../../../servers/host/cluster-spec.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { haveSamePlaces, type HostView, hostView } from '../observe/host-view.js';
 import { latin1, withFurther, withValue } from './edit-settings.js';
-import { isWildcard, type NamedServer } from '../../../servers/zoo-cfg/named-list.js';
+import { isWildcard, type NamedServer } from '../../../servers/member/zoo-cfg/named-list.js';
 import { ownValue } from './own-value.js';
 import {
   javaTrim,
@@ -15,10 +15,10 @@ import {
   type PropertyLine,
   propertyLines,
   settingsIn,
-} from '../../../servers/zoo-cfg/properties.js';
+} from '../../../servers/member/zoo-cfg/properties.js';
 import { asVoter } from './seed-files.js';
-import { isListLine } from '../../../servers/zoo-cfg/server-list.js';
-import { listOf, type ServerFiles, writesItsList } from '../../../servers/zoo-cfg/server-files.js';
+import { isListLine } from '../../../servers/member/zoo-cfg/server-list.js';
+import { listOf, type ServerFiles, writesItsList } from '../../../servers/member/zoo-cfg/server-files.js';
 import { type MemberFiles, type NewMemberFiles, withList } from './with-list.js';
 
 /**

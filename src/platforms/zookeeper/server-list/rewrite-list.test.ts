@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Address, type Ensemble, ensembleOf } from '../../../model/ensemble.js';
 import { clusterOf } from '../../../../test/support/zookeeper/plain-cluster.js';
-import { namedList } from '../../../servers/zoo-cfg/named-list.js';
-import type { ListFile } from '../../../servers/zoo-cfg/server-files.js';
+import { namedList } from '../../../servers/member/zoo-cfg/named-list.js';
+import type { ListFile } from '../../../servers/member/zoo-cfg/server-files.js';
 import { rewriteList } from './rewrite-list.js';
-import { type ListFormat, readServerList } from '../../../servers/zoo-cfg/server-list.js';
-import { namesFor } from '../../../servers/zoo-cfg/server-names.js';
+import { type ListFormat, readServerList } from '../../../servers/member/zoo-cfg/server-list.js';
+import { namesFor } from '../../../servers/member/zoo-cfg/server-names.js';
 
 const modern: ListFormat = { syntax: '3.6', file: 'static', isNeverStandalone: true };
 const hosts = Array.from({ length: 12 }, (_, index) => `10.0.0.${index + 1}`);

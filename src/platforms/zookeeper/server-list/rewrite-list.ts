@@ -10,20 +10,25 @@ import {
   type Member,
   sameEnsemble,
 } from '../../../model/ensemble.js';
-import { dialAddress, hostListed, hostWith, portsAt } from '../../../servers/site.js';
-import type { ListFile } from '../../../servers/zoo-cfg/server-files.js';
+import { dialAddress, hostListed, hostWith, portsAt } from '../../../servers/host/cluster-spec.js';
+import type { ListFile } from '../../../servers/member/zoo-cfg/server-files.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { hostView } from '../observe/host-view.js';
-import { isWildcard, namedList, type NamedServer, observersOf } from '../../../servers/zoo-cfg/named-list.js';
-import { lineEndOf, type PropertyLine, propertyLines } from '../../../servers/zoo-cfg/properties.js';
+import {
+  isWildcard,
+  namedList,
+  type NamedServer,
+  observersOf,
+} from '../../../servers/member/zoo-cfg/named-list.js';
+import { lineEndOf, type PropertyLine, propertyLines } from '../../../servers/member/zoo-cfg/properties.js';
 import {
   idIn,
   type ListedGroups,
   readServerList,
   type UnsupportedList,
-} from '../../../servers/zoo-cfg/server-list.js';
-import { otherQuorumsReason } from '../../../servers/zoo-cfg/proof-assumptions.js';
-import { namesFor } from '../../../servers/zoo-cfg/server-names.js';
+} from '../../../servers/member/zoo-cfg/server-list.js';
+import { otherQuorumsReason } from '../../../servers/member/zoo-cfg/proof-assumptions.js';
+import { namesFor } from '../../../servers/member/zoo-cfg/server-names.js';
 
 /** The file with another list. */
 export type RewrittenFile = { readonly kind: 'rewritten'; readonly text: string } | UnsupportedList;

@@ -2,9 +2,14 @@
 
 import { type Address, ensembleOf, type Ensemble } from '../../../model/ensemble.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
-import { propertyKey, lineEndOf, propertyLines, settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import {
+  propertyKey,
+  lineEndOf,
+  propertyLines,
+  settingsIn,
+} from '../../../servers/member/zoo-cfg/properties.js';
 import { valueWithRole } from './rewrite-list.js';
-import { listOf, type ServerFiles } from '../../../servers/zoo-cfg/server-files.js';
+import { listOf, type ServerFiles } from '../../../servers/member/zoo-cfg/server-files.js';
 import { type NewMemberFiles, withList } from './with-list.js';
 
 /** An observer that no other server knows, and the members that it copies the data from. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clusterOf } from '../../../../test/support/zookeeper/plain-cluster.js';
-import { listFileOf } from '../../../servers/zoo-cfg/server-files.js';
-import { standaloneMember } from '../../../servers/zoo-cfg/standalone.js';
+import { listFileOf } from '../../../servers/member/zoo-cfg/server-files.js';
+import { standaloneMember } from '../../../servers/member/zoo-cfg/standalone.js';
 
 const member = { id: 3, address: 'zk1' };
 

@@ -3,15 +3,15 @@
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
 import { isLoopback } from '../../../model/address.js';
 import { sameEnsemble, type Address } from '../../../model/ensemble.js';
-import { otherElection } from '../../../servers/zoo-cfg/proof-assumptions.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { otherElection } from '../../../servers/member/zoo-cfg/proof-assumptions.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
 import {
   listFileOf,
   type ServerFiles,
   unsupportedAt,
   type UnsupportedFile,
-} from '../../../servers/zoo-cfg/server-files.js';
-import { standaloneLines } from '../../../servers/zoo-cfg/standalone.js';
+} from '../../../servers/member/zoo-cfg/server-files.js';
+import { standaloneLines } from '../../../servers/member/zoo-cfg/standalone.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import type { HostView } from '../observe/host-view.js';
 import { withSettings } from './edit-settings.js';

@@ -1,7 +1,7 @@
 # The end of the action `reboot`: makes sure that the server runs, and writes the stamp. Safe to repeat.
 
 . ./service.sh
-. ../../../servers/reboot/shell/disk-marks.sh
+. ../../../servers/actions/reboot/shell/disk-marks.sh
 
 : "${stamp?}" # Names the run and the stage.
 

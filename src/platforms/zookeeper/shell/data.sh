@@ -1,11 +1,11 @@
 # Functions that wipe the disk of a member, or move snapshots and transaction logs onto it.
 
 . ../../../servers/host/shell/server.sh
-. ../../../servers/read/shell/host.sh
-. ../../../servers/read/shell/second-server.sh
-. ../../../servers/change/shell/files.sh
+. ../../../servers/member/shell/host.sh
+. ../../../servers/member/shell/second-server.sh
+. ../../../servers/actions/shell/files.sh
 . ./service.sh
-. ../../../servers/keep/shell/set-aside.sh
+. ../../../servers/storage/retention/shell/keep-or-delete.sh
 
 : "${freed?}" # The name of the files that may be deleted: see `empty_disk`. Empty: none.
 

@@ -11,7 +11,7 @@ import type { Action } from '../../../engine/contract/action.js';
 import type { RunDisks } from '../../../engine/contract/kept-disk.js';
 import { localTransport } from '../../../remote/local.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import * as fates from '../../../servers/keep/disk-fate.js';
+import * as fates from '../../../servers/storage/retention/decide-retention.js';
 import { runScript } from '../actions/run-script.js';
 import { viewOf } from '../observe/host-view.js';
 

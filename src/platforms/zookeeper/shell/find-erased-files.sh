@@ -1,7 +1,7 @@
 # Prints which files of the server, besides its data, a reboot would take away. Read-only.
 
-. ../../../servers/read/shell/host.sh
-. ../../../servers/reboot/shell/find-erased.sh
+. ../../../servers/member/shell/host.sh
+. ../../../servers/actions/reboot/shell/find-erased.sh
 
 : "${dynamic?}"   # The path of dynamicConfigFile on the host. Empty if the server list is in zoo.cfg.
 : "${key_files?}" # A list of the files with keys and credentials, as the server sees them.

@@ -3,8 +3,8 @@
 
 # shellcheck disable=SC2154 # host.sh and service.sh set them.
 
-. ../../../servers/read/shell/host.sh
-. ../../../servers/read/shell/as-server.sh
+. ../../../servers/member/shell/host.sh
+. ../../../servers/member/shell/as-server.sh
 
 # pid_files COMMAND: prints the usual pid file, and each ZOOPIDFILE that COMMAND or the files of zkEnv.sh set to a plain path.
 pid_files() {

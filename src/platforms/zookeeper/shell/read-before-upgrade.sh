@@ -1,6 +1,6 @@
 # Prints what decides whether the server can start with a later version of ZooKeeper. Read-only.
 
-. ../../../servers/read/shell/host.sh
+. ../../../servers/member/shell/host.sh
 
 # The version comes from the file `release` of the Java runtime. Root must not run `java -version`: the
 # account of the server could have replaced that program.

@@ -1,6 +1,6 @@
 # Prints the owners and modes of this member's files and folders. A new member gets the same. Read-only.
 
-. ../../../servers/read/shell/host.sh
+. ../../../servers/member/shell/host.sh
 
 # say_owner KEY PATH: prints `user:group mode`. If the path does not exist, the value is empty.
 say_owner() {

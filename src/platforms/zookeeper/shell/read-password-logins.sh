@@ -1,6 +1,6 @@
 # Prints whether the JAAS file of the running server has logins with a password. Read-only. No password leaves the host.
 
-. ../../../servers/read/shell/host.sh
+. ../../../servers/member/shell/host.sh
 
 : "${jaas_file?}" # The path as the server sees it, which can be in a container.
 

@@ -1,6 +1,6 @@
 # Prints what this member logged when it refused a connection from a seed. Read-only.
 
-. ../../../servers/read/shell/server-log.sh
+. ../../../servers/member/shell/server-log.sh
 
 : "${seed_address?}"
 

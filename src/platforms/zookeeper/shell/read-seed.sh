@@ -3,10 +3,10 @@
 # A learner writes the snapshot to its disk only after the transfer (Learner.syncWithLeader). So the disk
 # shows no progress, and the script counts the bytes that the process has received.
 
-. ../../../servers/read/shell/host.sh
-. ../../../servers/read/shell/server-log.sh
-. ../../../servers/read/shell/connections.sh
-. ../../../servers/read/shell/second-server.sh
+. ../../../servers/member/shell/host.sh
+. ../../../servers/member/shell/server-log.sh
+. ../../../servers/member/shell/connections.sh
+. ../../../servers/member/shell/second-server.sh
 
 : "${quorum_port?}"   # Of the member that the seed copies from.
 : "${election_port?}" # Of the seed.

@@ -1,6 +1,6 @@
 # Prints the size of this member's newest snapshot in bytes. A seed receives about as much. Read-only.
 
-. ../../../servers/read/shell/host.sh
+. ../../../servers/member/shell/host.sh
 
 newest=
 for file in "$data"/version-2/snapshot.*; do

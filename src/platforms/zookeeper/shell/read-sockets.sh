@@ -1,7 +1,7 @@
 # Prints the TCP sockets of the running server that listen or are connected: socket=STATE LOCAL_PORT REMOTE_PORT. Read-only.
 # The ports are hexadecimal. If our account does not see which sockets are the server's, all in its network count.
 
-. ../../../servers/read/shell/host.sh
+. ../../../servers/member/shell/host.sh
 : "${server_ports?}" # Matches the ports that matter, such as 0B48|0F30.
 
 alive || exit 0

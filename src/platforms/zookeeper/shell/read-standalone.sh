@@ -1,6 +1,6 @@
 # Prints what decides whether a running standalone server can come back as a member. Read-only.
 
-. ../../../servers/read/shell/host.sh
+. ../../../servers/member/shell/host.sh
 
 : "${listen_name?}" # The host name at which the server will wait for other servers. Empty: all addresses.
 

@@ -1,6 +1,6 @@
 # Closes the connections of the clients of a leader that a reconfiguration has removed.
 
-. ../../../servers/read/shell/connections.sh
+. ../../../servers/member/shell/connections.sh
 
 : "${client_port?}"
 

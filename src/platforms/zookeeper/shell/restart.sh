@@ -6,7 +6,7 @@
 # next attempt only makes sure that the server runs.
 
 . ./service.sh
-. ../../../servers/reboot/shell/disk-marks.sh
+. ../../../servers/actions/reboot/shell/disk-marks.sh
 
 : "${is_repeated?}"    # yes: do the work although the disk has the stamp.
 : "${needs_snapshot?}" # yes: with its new settings, the server does not start without a snapshot.

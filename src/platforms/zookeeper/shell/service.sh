@@ -1,10 +1,10 @@
 # Functions that start, stop, enable and disable the server with the commands of the cluster file.
 
-. ../../../servers/read/shell/host.sh
-. ../../../servers/read/shell/server-log.sh
-. ../../../servers/read/shell/connections.sh
-. ../../../servers/change/shell/lock.sh
-. ../../../servers/change/shell/files.sh
+. ../../../servers/member/shell/host.sh
+. ../../../servers/member/shell/server-log.sh
+. ../../../servers/member/shell/connections.sh
+. ../../../servers/actions/shell/lock.sh
+. ../../../servers/actions/shell/files.sh
 . ../containers/shell/start-container.sh
 . ./pid-file.sh
 
@@ -96,7 +96,7 @@ stop_server() {
   say did 'stopped'
 }
 
-# Waits until the standard input ends, for at most 15 s. await-successor.ts keeps it open while the other members
+# Waits until the standard input ends, for at most 15 s. await-new-leader.ts keeps it open while the other members
 # elect a leader. It also ends with the connection, so the server starts without the operator's machine too.
 await_successor() {
   timeout 15 cat >/dev/null 2>&1 9<&- || :

@@ -1,7 +1,7 @@
 # The action `start`: enables and starts the server with the files that it has.
 
 . ./service.sh
-. ../../../servers/reboot/shell/disk-marks.sh
+. ../../../servers/actions/reboot/shell/disk-marks.sh
 
 if has_marks && ! alive; then require_marked_disks; fi
 enable_server

@@ -1,7 +1,7 @@
 # The action `write-list`: writes a server list with other observers, and does not restart the server.
 # Standard input: see `read_new_files`.
 
-. ../../../servers/change/shell/files.sh
+. ../../../servers/actions/shell/files.sh
 
 read_new_files
 

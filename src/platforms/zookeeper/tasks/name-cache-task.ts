@@ -8,9 +8,9 @@ import { resolvesNamesAgain } from '../../../model/family.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';
 import type { Transport } from '../../../remote/transport.js';
-import { dialAddress } from '../../../servers/site.js';
+import { dialAddress } from '../../../servers/host/cluster-spec.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
-import { cacheSecondsOn, shortCacheSeconds } from '../../../servers/read/name-cache.js';
+import { cacheSecondsOn, shortCacheSeconds } from '../../../servers/member/dns-cache.js';
 
 export function nameCacheTasks(cluster: Cluster, transport: Transport, plan: Plan): RunTasks {
   const renewed = plan.gone.filter(

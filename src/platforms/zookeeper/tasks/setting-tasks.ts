@@ -11,8 +11,8 @@ import { restartFactsOf, rollingWorkOf } from '../../../planner/work/stage-work.
 import type { Transport } from '../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../cluster-file/cluster-file.js';
 import { clientReach } from '../observe/host-view.js';
-import { observeHost } from '../../../servers/read/observe-host.js';
-import { settingsIn } from '../../../servers/zoo-cfg/properties.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
+import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
 import { reconfigKey } from '../../../model/change/setting.js';
 import { shownSetting } from '../../../model/secrets.js';
 

@@ -1,5 +1,5 @@
 # How a script reports to Succession. Every script for a host starts with this file.
-# `hostLines` in shell-report.ts parses the output, and ignores lines of any other form.
+# `hostLines` in shell-libraries.ts parses the output, and ignores lines of any other form.
 
 set -u
 

@@ -4,8 +4,8 @@
 # each of its scripts ends at once if that file has another name.
 # shellcheck disable=SC2034 # Other files use the variables.
 
-. ../../read/shell/host.sh
-. ../../change/shell/files.sh
+. ../../member/shell/host.sh
+. ../../actions/shell/files.sh
 
 : "${run?}" # The name of the run.
 

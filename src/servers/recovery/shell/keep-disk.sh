@@ -1,7 +1,7 @@
 # Keeps all files of a stopped server's version-2 folders as the backup of this run, and its zoo.cfg beside them.
 
 . ./claim.sh
-. ../../keep/shell/set-aside.sh
+. ../../storage/retention/shell/keep-or-delete.sh
 
 require_claim
 require_stopped

@@ -1,7 +1,7 @@
 # Functions that give a stopped server the new snapshots and logs, and the new epoch. Safe to repeat after a kill at any point.
 
 . ./claim.sh
-. ../../keep/shell/set-aside.sh
+. ../../storage/retention/shell/keep-or-delete.sh
 
 : "${epoch?}"     # The number for currentEpoch and acceptedEpoch.
 : "${added_log?}" # NAME BASE64 of one more log, or empty.

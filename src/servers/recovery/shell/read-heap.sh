@@ -1,7 +1,7 @@
 # Asks the Java of the running server which heap these options give it. Read-only. That Java loads no data, and ends at once.
 
-. ../../read/shell/host.sh
-. ../../read/shell/as-server.sh
+. ../../member/shell/host.sh
+. ../../member/shell/as-server.sh
 
 : "${heap_options?}" # The options that choose the size of the heap and the garbage collector, separated by blanks.
 

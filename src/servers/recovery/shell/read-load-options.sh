@@ -1,6 +1,6 @@
 # Prints the Java options of the server, in the order in which Java applies them. Read-only. They can contain passwords.
 
-. ../../read/shell/host.sh
+. ../../member/shell/host.sh
 
 # variable_options NAME: prints the options in this variable of the server.
 variable_options() {

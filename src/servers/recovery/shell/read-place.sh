@@ -1,8 +1,8 @@
 # Prints what earlier recoveries have left on a host, and its free space. Read-only.
 
-. ../../read/shell/host.sh
-. ../../examine/shell/space.sh
-. ../../disk/shell/backups.sh
+. ../../member/shell/host.sh
+. ../../host/shell/space.sh
+. ../../storage/copies/shell/backups.sh
 
 show claimedBy "$data/succession.recovery"
 show replacedBy "$data/succession.replacing"

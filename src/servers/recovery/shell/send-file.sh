@@ -1,7 +1,7 @@
 # Writes the rest of a snapshot or log to the descriptor 3, and prints the checksum of the whole. Read-only.
 # The caller has pointed that descriptor to the standard output, and all text to the standard error.
 
-. ../../read/shell/host.sh
+. ../../member/shell/host.sh
 . ./file-part.sh
 
 say checksum "$(file_part | cksum)" &

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { expect, onTestFinished, test } from 'vitest';
-import { hostScript, connectionsLibrary } from '../../../../src/servers/read/host-script.js';
+import { hostScript, connectionsLibrary } from '../../../../src/servers/member/host-script.js';
 import { fakeHostView } from '../../../support/zookeeper/fake-host.js';
 
 test('a server searches for a leader as soon as its election port is open', async () => {

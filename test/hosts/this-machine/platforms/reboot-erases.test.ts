@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { serverRebootFaults } from '../../../../src/platforms/zookeeper/actions/reboot.js';
-import { observeHost } from '../../../../src/servers/read/observe-host.js';
+import { observeHost } from '../../../../src/servers/member/observe-host.js';
 import { localTransport } from '../../../../src/remote/local.js';
 import { quote } from '../../../../src/remote/quote.js';
 import type { Transport } from '../../../../src/remote/transport.js';

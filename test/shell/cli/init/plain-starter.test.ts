@@ -7,7 +7,7 @@ import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { sshdMissing, testSshd } from '../../../support/zookeeper/ssh-server.js';
-import { withConnections } from '../../../../src/servers/connections/connections.js';
+import { withConnections } from '../../../../src/servers/host/connections/connections.js';
 import { parseGivenFile } from '../../../../src/platforms/zookeeper/cluster-file/given-file.js';
 import { givenSudo } from '../../../../src/cli/init/access-options.js';
 import { plainStarter } from '../../../../src/cli/init/plain-starter.js';

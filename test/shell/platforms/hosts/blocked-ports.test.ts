@@ -6,7 +6,7 @@ import { localTransport } from '../../../../src/remote/local.js';
 import { listening } from '../../../support/network/local-servers.js';
 import { shellScript } from '../../../../src/remote/shell-file.js';
 import { portLibrary } from '../../../../src/servers/host/blocked-ports.js';
-import { outputLibrary } from '../../../../src/servers/host/shell-report.js';
+import { outputLibrary } from '../../../../src/servers/host/shell-libraries.js';
 import { freeze } from '../../../support/freeze.js';
 
 const address = '127.89.0.1';

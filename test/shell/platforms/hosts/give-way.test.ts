@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { localTransport } from '../../../../src/remote/local.js';
 import { quote } from '../../../../src/remote/quote.js';
 import { shellScript } from '../../../../src/remote/shell-file.js';
-import { givingWay } from '../../../../src/servers/host/give-way.js';
+import { givingWay } from '../../../../src/servers/host/low-priority.js';
 
 const heavy = shellScript('set -u', givingWay(400e6));
 

@@ -15,8 +15,8 @@ import { sendFourLetterWord } from '../../../../src/clients/zookeeper/four-lette
 import { observeService } from '../../../../src/clients/zookeeper/observe-service.js';
 import { conditionOf, hasNoPath } from '../../../../src/model/member-condition.js';
 import { sshTransport } from '../../../../src/remote/ssh.js';
-import { withConnections } from '../../../../src/servers/connections/connections.js';
-import { connectorOver } from '../../../../src/servers/connections/cluster-connector.js';
+import { withConnections } from '../../../../src/servers/host/connections/connections.js';
+import { connectorOver } from '../../../../src/servers/host/connections/cluster-connector.js';
 import { directConnector } from '../../../../src/clients/connector.js';
 
 const member = 'member.invalid';

@@ -9,7 +9,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { plainAccess } from '../../../../src/clients/zookeeper/access.js';
 import { sendFourLetterWord } from '../../../../src/clients/zookeeper/four-letter.js';
 import { podConnector } from '../../../../src/platforms/kubernetes/api/port-forward.js';
-import { withConnections } from '../../../../src/servers/connections/connections.js';
+import { withConnections } from '../../../../src/servers/host/connections/connections.js';
 import { long } from '../../../support/all-cases.js';
 
 const standIn = `#!${process.execPath}

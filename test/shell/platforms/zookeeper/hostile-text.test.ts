@@ -7,7 +7,7 @@ import {
   parseReplacement,
 } from '../../../../src/model/address-sets/address-list.js';
 import { parseBlock } from '../../../../src/model/address-sets/address-block.js';
-import { hostLines } from '../../../../src/servers/host/shell-report.js';
+import { hostLines } from '../../../../src/servers/host/shell-libraries.js';
 import { agentHostIn, masterListIn } from '../../../../src/platforms/dcos/tasks/agents/agent-host.js';
 import { addressesNamedIn } from '../../../../src/platforms/dcos/tasks/audit/audit-findings.js';
 import { parseDcosClusterFile } from '../../../../src/platforms/dcos/cluster-file.js';

@@ -4,7 +4,7 @@ import { chmodSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
-import { credentialsFor, credentialsVariable } from '../../../../src/servers/access/credentials.js';
+import { credentialsFor, credentialsVariable } from '../../../../src/servers/host/access/credentials.js';
 import { zookeeperPlatform } from '../../../../src/platforms/zookeeper/platform.js';
 import { withStaticList } from '../../../../src/platforms/zookeeper/server-list/new-member-files.js';
 import { localTransport } from '../../../../src/remote/local.js';

@@ -10,7 +10,7 @@ import type { Distribution } from '../../../../src/lab/processes/zookeeper-distr
 import { canonicalIpv6 } from '../../../../src/model/address.js';
 import { quorumOf } from '../../../../src/model/ensemble.js';
 import { isQuorumOf, type QuorumGroups } from '../../../../src/model/quorum-groups.js';
-import type { ServerList } from '../../../../src/servers/zoo-cfg/server-list.js';
+import type { ServerList } from '../../../../src/servers/member/zoo-cfg/server-list.js';
 
 const program = fileURLToPath(new URL('RealParser.java', import.meta.url));
 

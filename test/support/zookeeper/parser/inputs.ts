@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { z } from 'zod';
 import { type ServerSyntax } from '../../../../src/clients/zookeeper/server-value.js';
-import { readServerList, type ServerList } from '../../../../src/servers/zoo-cfg/server-list.js';
+import { readServerList, type ServerList } from '../../../../src/servers/member/zoo-cfg/server-list.js';
 import type { ParserInput } from './ask-parser.js';
 
 /** A server list without its two last members. Each stands for one form that ZooKeeper reads or refuses. */

@@ -3,7 +3,7 @@
 import { type Address, describeEnsemble, type Ensemble } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { runHostScript } from '../../../../servers/host/run-script.js';
-import { attributesLibrary } from '../../../../servers/host/shell-report.js';
+import { attributesLibrary } from '../../../../servers/host/shell-libraries.js';
 import { masterLibrary, gateMarkLibrary } from '../../shell-libraries.js';
 import { becomesTrue, type Evidence, servesSoon, type ShortcutPorts } from './shortcut-ports.js';
 

@@ -5,7 +5,7 @@ import type { StepShortcuts } from '../../../../engine/contract/dependent.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { portLibrary } from '../../../../servers/host/blocked-ports.js';
 import { type HostReach, runHostScript } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import type { Evidence } from './shortcut-ports.js';
 
 const ownRoute = shellFile(new URL('../../shell/shortcuts/own-route.sh', import.meta.url), ['lost']);

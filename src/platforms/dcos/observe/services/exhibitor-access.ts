@@ -6,7 +6,7 @@ import type { DcosCluster, DcosHosts } from '../../cluster-file.js';
 import { mayHaveExhibitorTls } from '../../enterprise-places.js';
 import { exhibitorRequestLibrary } from '../../shell-libraries.js';
 import { curlOnHost } from './curl-on-host.js';
-import { connectorOver } from '../../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../../servers/host/connections/cluster-connector.js';
 
 const requestExhibitor = shellFile(new URL('../../shell/master/request-exhibitor.sh', import.meta.url), [
   'location',

@@ -11,7 +11,7 @@ import { quote } from '../../../../remote/quote.js';
 import type { HostReach } from '../../../../servers/host/run-script.js';
 import { readPasswordFile } from '../../../../cluster-file/secret-file.js';
 import type { DcosHosts } from '../../cluster-file.js';
-import { connectorOver } from '../../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../../servers/host/connections/cluster-connector.js';
 
 /** The token is secret. */
 interface Token {

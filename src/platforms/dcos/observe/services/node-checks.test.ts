@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { localTransport } from '../../../../remote/local.js';
 import { runHostScript } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellScript } from '../../../../remote/shell-file.js';
 import { nodeChecksLibrary } from '../../shell-libraries.js';
 import { testCluster, testTask } from '../../../../../test/support/dcos/task-context.js';

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { Address } from '../../../../model/ensemble.js';
 import { jsonIn } from '../../../../model/json-text.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { nodeChecksLibrary } from '../../shell-libraries.js';
 import { type HostReach, printed, readHost } from '../../../../servers/host/run-script.js';

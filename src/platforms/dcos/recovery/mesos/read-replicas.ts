@@ -10,8 +10,8 @@ import { copyAttempts, isRefusal, usualPatience } from '../../../../remote/copy-
 import { type ShellPart, shellFile, shellScript } from '../../../../remote/shell-file.js';
 import type { CommandResult } from '../../../../remote/transport.js';
 import type { HostReach } from '../../../../servers/host/run-script.js';
-import { hostLines } from '../../../../servers/host/shell-report.js';
-import { checksumOf } from '../../../../servers/recovery/posix-checksum.js';
+import { hostLines } from '../../../../servers/host/shell-libraries.js';
+import { checksumOf } from '../../../../servers/host/posix-checksum.js';
 import { masterLibrary } from '../../shell-libraries.js';
 import { type FoundReplica, chooseReplica } from './choose-replica.js';
 import { replicaStateIn } from './replica-state.js';

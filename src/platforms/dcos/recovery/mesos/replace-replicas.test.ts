@@ -3,9 +3,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { recoveryHosts } from '../../../../../test/support/zookeeper/survivors.js';
 import { failed } from '../../../../engine/contract/outcome.js';
-import * as hostWork from '../../../../servers/recovery/host-work.js';
-import type { SiteWork } from '../../../../servers/recovery/recovery-site.js';
-import * as storing from '../../../../servers/recovery/store-file.js';
+import * as hostWork from '../../../../servers/recovery/run-on-hosts.js';
+import type { SiteWork } from '../../../../servers/recovery/recovery-driver.js';
+import * as storing from '../../../../servers/recovery/copy/store-file.js';
 import * as reading from './read-replicas.js';
 import { keepMesosLogs, replaceMesosLogs } from './replace-replicas.js';
 

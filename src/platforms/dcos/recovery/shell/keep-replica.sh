@@ -1,6 +1,6 @@
 # Copies the replica of a stopped master into the backup of this run. Safe to repeat.
 . ../../../../servers/recovery/shell/claim.sh
-. ../../../../servers/keep/shell/set-aside.sh
+. ../../../../servers/storage/retention/shell/keep-or-delete.sh
 . ../../shell/lib/stop-units.sh
 . ./replica.sh
 

@@ -3,7 +3,7 @@
 . ../../../../servers/host/shell/login.sh
 . ../lib/master.sh
 . ../lib/stop-units.sh
-. ../../../../servers/reboot/shell/disk-marks.sh
+. ../../../../servers/actions/reboot/shell/disk-marks.sh
 : "${record?}"        # The stamp and the present boot id.
 : "${while_stopped?}" # The command of --while-stopped. Empty: none.
 

@@ -1,7 +1,7 @@
 # Starts a master with the configuration that it has. Safe to repeat.
 
 . ../lib/start-units.sh
-. ../../../../servers/reboot/shell/disk-marks.sh
+. ../../../../servers/actions/reboot/shell/disk-marks.sh
 : "${mesos_logs_suffix?}" # The suffix with which Mesos' old logs are renamed first; empty if they stay.
 
 if has_marks && ! exhibitor_runs; then require_marked_disks; fi

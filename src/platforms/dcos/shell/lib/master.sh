@@ -15,7 +15,7 @@ exhibitor_file=/opt/mesosphere/etc/exhibitor
 zoo_cfg=/var/lib/dcos/exhibitor/conf/zoo.cfg
 data=/var/lib/dcos/exhibitor/zookeeper/snapshot
 log=/var/lib/dcos/exhibitor/zookeeper/transactions
-# A wipe removes both folders, so set-aside.sh keeps their files here.
+# A wipe removes both folders, so keep-or-delete.sh keeps their files here.
 # shellcheck disable=SC2034 # Other files use it.
 kept_root=/var/lib/dcos/succession-backup
 # Names the run and the stage that installed this master or last restarted it. A wipe removes the file.

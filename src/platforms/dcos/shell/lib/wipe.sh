@@ -1,7 +1,7 @@
 # Removes DC/OS and its data from a host, before a new install.
 
 . ../../../../servers/host/shell/attributes.sh
-. ../../../../servers/keep/shell/set-aside.sh
+. ../../../../servers/storage/retention/shell/keep-or-delete.sh
 . ./stop-units.sh
 . ./resolvers.sh
 

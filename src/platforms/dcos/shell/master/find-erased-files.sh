@@ -1,7 +1,7 @@
 # Prints which files of a master, besides the data of ZooKeeper, a reboot would take away. Read-only.
 
 . ../lib/master.sh
-. ../../../../servers/reboot/shell/find-erased.sh
+. ../../../../servers/actions/reboot/shell/find-erased.sh
 
 for path in "$(mesos_work_dir)" /var/lib/dcos /var/lib/dcos/cockroach /var/lib/dcos/etcd; do
   say_erased data "$path"

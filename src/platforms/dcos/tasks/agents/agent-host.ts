@@ -4,7 +4,7 @@ import * as z from 'zod';
 import type { Address } from '../../../../model/ensemble.js';
 import type { AgentReading } from '../../../../clients/mesos-agent.js';
 import { jsonIn } from '../../../../model/json-text.js';
-import type { hostLines } from '../../../../servers/host/shell-report.js';
+import type { hostLines } from '../../../../servers/host/shell-libraries.js';
 import { type KnownHost, parseLines, printed } from '../../../../servers/host/run-script.js';
 import { type CheckReading, checksSchema, judgeChecks } from '../../observe/services/node-checks.js';
 import type { CheckTool } from '../../versions.js';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { fakeHost } from '../../../../../test/support/dcos/fake-host.js';
 import { testCluster, testTask } from '../../../../../test/support/dcos/task-context.js';
-import { hostLines } from '../../../../servers/host/shell-report.js';
+import { hostLines } from '../../../../servers/host/shell-libraries.js';
 import { agentScript } from './agent-script.js';
 import { addressesOf, readInventory } from './inventory.js';
 

@@ -3,7 +3,7 @@
 
 import { stateRoot } from '../../../../remote/detached-scripts.js';
 import { shellFile, type ShellPart, shellScript } from '../../../../remote/shell-file.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import type { DcosCluster } from '../../cluster-file.js';
 import { agentEntryLibrary, dockerLibrary, nodeChecksLibrary } from '../../shell-libraries.js';
 import { clusterVersion } from '../../versions.js';

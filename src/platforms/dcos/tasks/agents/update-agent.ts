@@ -6,7 +6,7 @@ import type { AgentResult } from '../../../../engine/contract/task-data-dcos.js'
 import type { Address } from '../../../../model/ensemble.js';
 import { quote } from '../../../../remote/quote.js';
 import type { CommandResult } from '../../../../remote/transport.js';
-import { hostLines } from '../../../../servers/host/shell-report.js';
+import { hostLines } from '../../../../servers/host/shell-libraries.js';
 import { jsonIn } from '../../../../model/json-text.js';
 import type { AgentEnd, AgentsContext, SkippedAgent } from '../../../contract/cluster-agents.js';
 import { clusterVersion } from '../../versions.js';

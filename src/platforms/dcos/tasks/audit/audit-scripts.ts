@@ -1,7 +1,7 @@
 // The read-only scripts that search files for addresses of masters. The shell is in shell/.
 
 import { shellFile, type ShellPart, shellScript } from '../../../../remote/shell-file.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { servedScriptsLibrary } from '../../shell-libraries.js';
 
 const matchAddresses = shellFile(new URL('./shell/match-addresses.sh', import.meta.url), [

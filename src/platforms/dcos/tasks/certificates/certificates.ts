@@ -11,7 +11,7 @@ import { certificateFaults, certificatesIn, minValidMs, readCertificates } from 
 import { checkExhibitorCertificates } from './exhibitor-tls-task.js';
 import { hasAuthority, hasSharedSecret, identityFaults, readIdentity } from './identity.js';
 import { compact } from '../../../../model/compact.js';
-import { connectorOver } from '../../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../../servers/host/connections/cluster-connector.js';
 
 /** Certificates are created after ZooKeeper's start. Admin Router, which shows one, starts last. */
 const limitMs = 900_000;

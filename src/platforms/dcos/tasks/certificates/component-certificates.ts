@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import * as z from 'zod';
 import { hostFault, type HostProblem } from '../../../../engine/contract/host-problem.js';
 import type { Address } from '../../../../model/ensemble.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { type HostReach, type KnownHost, printed, readHost } from '../../../../servers/host/run-script.js';
 import type { HostUnknown } from '../../../../engine/contract/observation.js';

@@ -9,7 +9,7 @@ import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { readSecretFile } from '../../../../cluster-file/secret-file.js';
 import { runHostScript, type HostReach, textAt } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { pathInFolder, readBootstrapConfig } from '../configuration/genconf-files.js';
 import { authorityKeyPath } from '../../enterprise-places.js';

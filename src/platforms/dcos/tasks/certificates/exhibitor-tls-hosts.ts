@@ -15,7 +15,7 @@ import {
   readHost,
   runHostScript,
 } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { exhibitorArtifacts, presharedKeyPath } from '../../enterprise-places.js';
 
 const readTls = shellFile(new URL('../../shell/certificates/read-exhibitor-tls.sh', import.meta.url), [

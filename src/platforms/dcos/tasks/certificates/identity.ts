@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { hostFault, type HostProblem } from '../../../../engine/contract/host-problem.js';
 import type { Address } from '../../../../model/ensemble.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import type { DcosCluster } from '../../cluster-file.js';
 import { clusterVersion } from '../../versions.js';

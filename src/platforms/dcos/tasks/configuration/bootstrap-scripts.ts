@@ -2,7 +2,7 @@
 
 import { earlierConfigCopyName } from '../../../../migrations/bootstrap-node.js';
 import { shellFile, type ShellPart, shellScript } from '../../../../remote/shell-file.js';
-import { attributesLibrary, outputLibrary } from '../../../../servers/host/shell-report.js';
+import { attributesLibrary, outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import type { DcosCluster } from '../../cluster-file.js';
 
 const bootstrap = shellFile(new URL('../../shell/lib/bootstrap.sh', import.meta.url));

@@ -7,7 +7,7 @@ import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import type { Transport } from '../../../../remote/transport.js';
 import { runHostScript, printed, readHost } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { failed } from '../../../../engine/contract/outcome.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 

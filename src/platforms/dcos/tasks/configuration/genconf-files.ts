@@ -2,7 +2,7 @@
 
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { runHostScript, type HostReach, textAt } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { yamlIn } from '../../../../cluster-file/yaml-text.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { type ConfigDocument, readConfig } from './config-yaml.js';

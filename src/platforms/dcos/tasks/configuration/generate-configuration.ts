@@ -1,7 +1,7 @@
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import { addressesIn } from '../../../../model/ensemble.js';
 import { type DetachedResult, forgetDetached, runDetached } from '../../../../remote/detached.js';
-import { hostLines } from '../../../../servers/host/shell-report.js';
+import { hostLines } from '../../../../servers/host/shell-libraries.js';
 import { generateScript, tagScript, versionScript } from './bootstrap-scripts.js';
 import { sameAddresses } from './config-yaml.js';
 import {

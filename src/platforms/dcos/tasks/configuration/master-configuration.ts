@@ -6,7 +6,7 @@ import { jsonIn } from '../../../../model/json-text.js';
 import { yamlIn } from '../../../../cluster-file/yaml-text.js';
 import { masterListIn } from '../agents/agent-host.js';
 import { runHostScript, type HostReach } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import type { ConfigDocument } from './config-yaml.js';
 import { detectFiles, detectScripts, type DetectScripts } from './genconf-files.js';

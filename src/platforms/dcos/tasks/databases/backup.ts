@@ -3,7 +3,7 @@ import type { Task, TaskContext, TaskReading } from '../../../../engine/contract
 import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { runHostScript, type HostAnswer } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import type { DcosCluster, DcosHosts } from '../../cluster-file.js';
 import {
   backupName,

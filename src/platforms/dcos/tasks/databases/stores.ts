@@ -1,5 +1,5 @@
 import { runHostScript, type HostReach } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { cockroachLibrary } from '../../shell-libraries.js';
 import type { DcosCluster, DcosHosts } from '../../cluster-file.js';

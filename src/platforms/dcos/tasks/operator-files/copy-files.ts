@@ -10,7 +10,7 @@ import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { type HostReach, printed, readHost } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { chooseFiles, obstacleWords, pathsInWords } from './choose-files.js';
 import { type HostFiles, type OperatorFile, readHostFiles, readMissingPaths } from './read-files.js';
 

@@ -6,7 +6,7 @@ import type { HostUnknown } from '../../../../engine/contract/observation.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { type HostReach, type KnownHost, printed, readHost } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { masterLibrary } from '../../shell-libraries.js';
 import { copiedPlaces, type OtherKind, otherKinds } from './places.js';
 

@@ -5,7 +5,7 @@ import { hostFault, type HostProblem } from '../../../../engine/contract/host-pr
 import { type Address, addressesIn } from '../../../../model/ensemble.js';
 import type { NewConfiguration, Plan } from '../../../../planner/plan.js';
 import { runHostScript, type HostReach, textAt } from '../../../../servers/host/run-script.js';
-import { outputLibrary } from '../../../../servers/host/shell-report.js';
+import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { restartFactsOf, rollingWorkOf, stageOf } from '../../../../planner/work/stage-work.js';
 import { agentReach, deadAmong, readInventory } from '../agents/inventory.js';

@@ -11,7 +11,7 @@ import { observeMaster } from '../../observe/observe-master.js';
 import type { MesosAccess } from '../../observe/services/mesos-access.js';
 import { clusterVersion } from '../../versions.js';
 import { restartMaster } from '../../actions/restart.js';
-import { connectorOver } from '../../../../servers/connections/cluster-connector.js';
+import { connectorOver } from '../../../../servers/host/connections/cluster-connector.js';
 import { plainAccess } from '../../../../clients/zookeeper/access.js';
 import { clientPort } from '../../master-ports.js';
 import { conditionOf } from '../../../../model/member-condition.js';

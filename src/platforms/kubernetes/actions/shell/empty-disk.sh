@@ -2,7 +2,7 @@
 
 . ../../../../servers/host/shell/output.sh
 . ../../../../servers/host/shell/server.sh
-. ../../../../servers/keep/shell/set-aside.sh
+. ../../../../servers/storage/retention/shell/keep-or-delete.sh
 
 : "${data?}"      # dataDir.
 : "${log?}"       # dataLogDir, or else dataDir.

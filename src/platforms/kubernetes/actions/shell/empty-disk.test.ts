@@ -6,8 +6,8 @@ import { early, lost } from '../../../../../test/support/zookeeper/recorded-hist
 import { localTransport } from '../../../../remote/local.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { runHostScript } from '../../../../servers/host/run-script.js';
-import { serverLibrary } from '../../../../servers/host/shell-report.js';
-import { setAsideLibrary } from '../../../../servers/keep/set-aside.js';
+import { serverLibrary } from '../../../../servers/host/shell-libraries.js';
+import { setAsideLibrary } from '../../../../servers/storage/retention/keep-or-delete.js';
 
 const reach = { transport: localTransport(), signal: new AbortController().signal };
 const inputs = ['data', 'log', 'server_id', 'stamp', 'leftovers', 'freed'] as const;

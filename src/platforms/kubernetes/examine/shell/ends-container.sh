@@ -4,7 +4,7 @@
 # In a container, the parent of the main process has the id 0. Between that process and the server, there may only be shells
 # and small init programs that wait for this one child.
 
-. ../../../../servers/read/shell/host.sh
+. ../../../../servers/member/shell/host.sh
 
 parent_of() { sed -n 's/^PPid:[[:space:]]*//p' "/proc/$1/status"; }
 

@@ -1,7 +1,7 @@
 # Gives the claims of a held pod the new snapshots and logs and the new epoch, in a second pod. The next pod gets its zoo.cfg
 # from the chart. Safe to repeat after a kill at any point.
 
-. ../../../../servers/read/shell/host.sh
+. ../../../../servers/member/shell/host.sh
 . ../../../../servers/recovery/shell/new-data.sh
 
 : "${server_id?}" # For myid. Some images write that file only into an empty folder.

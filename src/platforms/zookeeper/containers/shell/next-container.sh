@@ -1,6 +1,6 @@
 # Finds the server list and the id that the image of a container writes from its variables. Read-only.
 
-. ../../../../servers/read/shell/host.sh
+. ../../../../servers/member/shell/host.sh
 
 : "${container_unit?}" # The systemd unit that starts the server. Empty: none.
 

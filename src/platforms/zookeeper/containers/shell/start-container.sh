@@ -1,6 +1,6 @@
 # Makes sure that the server in a container starts with the server list and the id that the run expects.
 
-. ../../../../servers/change/shell/files.sh
+. ../../../../servers/actions/shell/files.sh
 . ./next-container.sh
 
 put_configuration() {

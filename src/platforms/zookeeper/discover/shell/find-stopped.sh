@@ -1,7 +1,7 @@
 # Prints the containers that can have a stopped server, and the units that create such a container. Read-only.
 
 . ../../../../servers/host/shell/output.sh
-. ../../../../servers/discover/shell/find-container.sh
+. ../../../../servers/member/discover/shell/find-container.sh
 
 for engine in docker podman; do
   command -v "$engine" >/dev/null 2>&1 || continue

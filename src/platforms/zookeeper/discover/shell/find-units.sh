@@ -1,7 +1,7 @@
 # Prints the files of the systemd units that could start a server with this zoo.cfg. Read-only.
 
 . ../../../../servers/host/shell/output.sh
-. ../../../../servers/discover/shell/systemd.sh
+. ../../../../servers/member/discover/shell/systemd.sh
 : "${zoo_cfg?}" # It does not exist yet.
 
 [ -d /run/systemd/system ] || exit 0

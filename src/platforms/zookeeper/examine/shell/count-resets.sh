@@ -1,6 +1,6 @@
 # Prints how many TCP resets the server's network has sent. That network can be a container's. Read-only.
 
-. ../../../../servers/read/shell/host.sh
+. ../../../../servers/member/shell/host.sh
 
 alive || fail 'no server runs'
 # Of the two lines that start with "Tcp:", the first has the names of the counters, the second their values.

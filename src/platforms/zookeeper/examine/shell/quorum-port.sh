@@ -1,7 +1,7 @@
 # Opens the quorum port of a new member for a moment, so that the members can test their connections to it.
 # ZooKeeper itself listens there only while it leads, and the new member can't lead yet.
 
-. ../../../../servers/read/shell/host.sh
+. ../../../../servers/member/shell/host.sh
 : "${quorum_port?}"
 : "${election_port?}"
 : "${listener?}" # The text of listener.sh.

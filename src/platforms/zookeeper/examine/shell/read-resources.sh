@@ -1,10 +1,10 @@
 # Reads what a run needs on a host: folders, space, programs, rights, the server's account and Java.
 # Read-only. `answerSchema` in read-resources.ts explains each key.
 
-. ../../../../servers/read/shell/host.sh
-. ../../../../servers/discover/shell/find-boot.sh
-. ../../../../servers/read/shell/as-server.sh
-. ../../../../servers/examine/shell/space.sh
+. ../../../../servers/member/shell/host.sh
+. ../../../../servers/member/discover/shell/find-boot.sh
+. ../../../../servers/member/shell/as-server.sh
+. ../../../../servers/host/shell/space.sh
 : "${account?}"       # The account that runs the other members' servers. Empty if it is not known.
 : "${programs?}"      # The programs of the service commands, as words of a shell.
 : "${units?}"         # A list of the systemd units that the service commands name.

@@ -1,7 +1,7 @@
 # Tries the data folders of a stopped server with the account of its next start. Prints nothing if that account is not
 # known. Read-only.
 
-. ../../../../servers/read/shell/as-server.sh
+. ../../../../servers/member/shell/as-server.sh
 : "${unit?}"       # The systemd unit of the server. Empty: none.
 : "${account?}"    # The account that `commands.start` names. Empty: none.
 : "${try_access?}" # The text of try-access.sh.

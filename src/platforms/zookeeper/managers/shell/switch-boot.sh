@@ -1,7 +1,7 @@
 # The commands `enabled`, `disable` and `enable` for a server that an operator started by hand. A unit, an
 # init script or a crontab can still start such a server after a reboot.
 
-. ../../../../servers/discover/shell/find-boot.sh
+. ../../../../servers/member/discover/shell/find-boot.sh
 . ./init-script.sh
 : "${zoo_cfg?}" # The path of the server's zoo.cfg.
 

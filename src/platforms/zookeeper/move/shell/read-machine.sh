@@ -1,6 +1,6 @@
 # Prints what this machine is, and where some names lead for its server. Read-only. `read-machine.ts` explains each key.
 
-. ../../../../servers/read/shell/host.sh
+. ../../../../servers/member/shell/host.sh
 . ../../../../remote/shell/machine-identity.sh
 
 : "${names?}" # The names to resolve, as a list.

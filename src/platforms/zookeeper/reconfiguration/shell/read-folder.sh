@@ -1,7 +1,7 @@
 # Prints whether the running server could write its own configuration. Read-only.
 
-. ../../../../servers/read/shell/host.sh
-. ../../../../servers/read/shell/as-server.sh
+. ../../../../servers/member/shell/host.sh
+. ../../../../servers/member/shell/as-server.sh
 
 : "${seen_path?}" # zoo.cfg, as the server sees it.
 

@@ -1,6 +1,6 @@
 # Prints what write-key.sh has saved. Read-only.
 
-. ../../../../servers/read/shell/host.sh
+. ../../../../servers/member/shell/host.sh
 
 : "${save_as?}" # The file in `data` that has the former zoo.cfg.
 

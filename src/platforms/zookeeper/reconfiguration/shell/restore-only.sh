@@ -1,7 +1,7 @@
 # The step of a rollback for a process that has never had the key: writes the former zoo.cfg, and does not restart the server.
 # Standard input: see `read_new_files`.
 
-. ../../../../servers/change/shell/files.sh
+. ../../../../servers/actions/shell/files.sh
 
 : "${process?}" # The name of that process.
 

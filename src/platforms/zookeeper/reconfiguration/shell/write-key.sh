@@ -1,7 +1,7 @@
 # Writes a zoo.cfg with reconfigEnabled=true, and does not restart the server.
 # Standard input: see `read_new_files`.
 
-. ../../../../servers/change/shell/files.sh
+. ../../../../servers/actions/shell/files.sh
 
 : "${save_as?}" # The file in `data` that keeps the present zoo.cfg for a rollback.
 

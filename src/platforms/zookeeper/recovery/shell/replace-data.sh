@@ -2,8 +2,8 @@
 # so it can't start before all servers are ready. Safe to repeat after a kill at any point.
 # Standard input: see `read_new_files`.
 
-. ../../../../servers/read/shell/host.sh
-. ../../../../servers/change/shell/files.sh
+. ../../../../servers/member/shell/host.sh
+. ../../../../servers/actions/shell/files.sh
 . ../../../../servers/recovery/shell/claim.sh
 . ../../../../servers/recovery/shell/new-data.sh
 

@@ -9,8 +9,8 @@ import { contentOf, keptIn, putFiles } from '../../../../../test/support/zookeep
 import type { Files } from '../../../../../test/support/zookeeper/history-files.js';
 import { lost, served, without } from '../../../../../test/support/zookeeper/recorded-histories.js';
 import { shellFile, type ShellPart } from '../../../../remote/shell-file.js';
-import { type RecoveryHosts, recoveryScript } from '../../../../servers/recovery/host-work.js';
-import { PosixChecksum } from '../../../../servers/recovery/posix-checksum.js';
+import { type RecoveryHosts, recoveryScript } from '../../../../servers/recovery/run-on-hosts.js';
+import { PosixChecksum } from '../../../../servers/host/posix-checksum.js';
 
 function script(name: string, values: Record<string, string | number | string[]> = {}): ShellPart {
   return shellFile(

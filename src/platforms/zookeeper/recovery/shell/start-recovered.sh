@@ -1,6 +1,6 @@
 # Enables and starts a server that has the data of the recovery. It reports nothing before `enable` has succeeded.
 
-. ../../../../servers/read/shell/host.sh
+. ../../../../servers/member/shell/host.sh
 . ../../../../servers/recovery/shell/claim.sh
 . ../../shell/service.sh
 

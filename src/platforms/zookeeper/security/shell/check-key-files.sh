@@ -1,7 +1,7 @@
 # Checks that a new member's host has the files with keys and credentials that its server will read. Changes
 # nothing. Prints `file=good`, `file=missing` or `file=closed` for each path, in their order.
 
-. ../../../../servers/read/shell/host.sh
+. ../../../../servers/member/shell/host.sh
 : "${paths?}"   # The paths as the server sees them, as quoted words.
 : "${account?}" # The account that runs the other members, or empty.
 

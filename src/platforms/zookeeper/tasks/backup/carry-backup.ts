@@ -5,18 +5,18 @@ import { pipeline } from 'node:stream/promises';
 import { failed } from '../../../../engine/contract/outcome.js';
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import { shellFile, type ShellPart } from '../../../../remote/shell-file.js';
-import { fileLibraries } from '../../../../servers/change/change-files.js';
-import { backupsLibrary, backupSubfolder } from '../../../../servers/disk/backups.js';
-import type { DiskFile } from '../../../../servers/disk/disk-files.js';
-import { hostDisk } from '../../../../servers/disk/host-disk.js';
+import { fileLibraries } from '../../../../servers/actions/change-scripts.js';
+import { backupsLibrary, backupSubfolder } from '../../../../servers/storage/copies/backup-folder.js';
+import type { DiskFile } from '../../../../servers/storage/disk/disk-files.js';
+import { hostDisk } from '../../../../servers/storage/disk/host-disk.js';
 import { runScript } from '../../actions/run-script.js';
 import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
-import { diskOwnerOf } from '../../../../servers/read/disk-site.js';
+import { diskOwnerOf } from '../../../../servers/storage/disk-access.js';
 import type { HostView } from '../../observe/host-view.js';
 import { ownershipOn } from '../../observe/ownership.js';
-import { hostScript } from '../../../../servers/read/host-script.js';
-import { type FileSource, storeFile } from '../../../../servers/recovery/store-file.js';
-import type { Sent } from '../../../../servers/recovery/stream-file.js';
+import { hostScript } from '../../../../servers/member/host-script.js';
+import { type FileSource, storeFile } from '../../../../servers/recovery/copy/store-file.js';
+import type { Sent } from '../../../../servers/recovery/copy/stream-file.js';
 
 const receiveBackupFile = shellFile(new URL('./shell/receive-backup.sh', import.meta.url), [
   'run',

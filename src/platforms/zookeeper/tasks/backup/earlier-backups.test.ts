@@ -13,7 +13,7 @@ import {
   lost,
   served,
 } from '../../../../../test/support/zookeeper/recorded-histories.js';
-import * as servedBackups from '../../../../servers/history/served-backups.js';
+import * as servedBackups from '../../../../servers/storage/history/contained-backups-znode.js';
 import { judgeEarlierBackups } from './earlier-backups.js';
 
 const histories = { early, served, lost, anew, doubtful, ahead: { ...served, currentEpoch: '4' } };

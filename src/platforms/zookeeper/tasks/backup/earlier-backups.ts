@@ -2,15 +2,18 @@
 
 import type { Address } from '../../../../model/ensemble.js';
 import { runNameSchema } from '../../../../planner/recovery/recovery.js';
-import { backupSubfolder } from '../../../../servers/disk/backups.js';
-import { type DiskOwner, hostDisk } from '../../../../servers/disk/host-disk.js';
-import { compareHistory } from '../../../../servers/history/compare-history.js';
-import { backupLine, readServedBackups } from '../../../../servers/history/served-backups.js';
+import { backupSubfolder } from '../../../../servers/storage/copies/backup-folder.js';
+import { type DiskOwner, hostDisk } from '../../../../servers/storage/disk/host-disk.js';
+import { compareHistory } from '../../../../servers/storage/history/compare-history.js';
+import {
+  backupLine,
+  readServedBackups,
+} from '../../../../servers/storage/history/contained-backups-znode.js';
 import {
   type DiskSite,
   readServedHistory,
   servingLeader,
-} from '../../../../servers/history/served-history.js';
+} from '../../../../servers/storage/history/ensemble-history.js';
 
 /** Names of runs, the oldest first. */
 export interface EarlierBackups {

@@ -8,9 +8,9 @@ import {
   type ClientKnowledge,
   finalAddressTasks,
   handoverTasks,
-} from '../../../../servers/addresses/address-tasks.js';
+} from '../../../../servers/actions/addresses/address-tasks.js';
 import type { Cluster } from '../../cluster-file/cluster-file.js';
-import { haveNoClients } from '../../../../servers/clients/session-tasks.js';
+import { haveNoClients } from '../../../../servers/actions/clients/session-tasks.js';
 
 /** The handover, and at the end the hook and the names of the key `clients`. */
 export function newAddressTasks(cluster: Cluster, transport: Transport, plan: Plan): RunTasks {

@@ -12,7 +12,7 @@ import type { Plan, Stage } from '../../../../planner/plan.js';
 import { notRebuiltYet } from '../../../../planner/stage-state.js';
 import type { Transport } from '../../../../remote/transport.js';
 import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
-import { readClients, readConnections } from '../../../../servers/clients/read-clients.js';
+import { readClients, readConnections } from '../../../../servers/actions/clients/read-clients.js';
 import { hostAndPort } from '../../../../planner/client-impact.js';
 import { clientReach } from '../../observe/host-view.js';
 

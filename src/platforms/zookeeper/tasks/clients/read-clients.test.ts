@@ -20,7 +20,7 @@ import type { Transport } from '../../../../remote/transport.js';
 import { parseSocketAddress } from '../../../../servers/host/socket-address.js';
 import type { ClusterHosts } from '../../cluster-file/cluster-file.js';
 import { clientsTasks } from './clients-tasks.js';
-import { readClients } from '../../../../servers/clients/read-clients.js';
+import { readClients } from '../../../../servers/actions/clients/read-clients.js';
 
 /** The second member of a cluster has connections from these addresses at a port of its `zoo.cfg`, or of the cluster file. */
 async function connected(

@@ -6,7 +6,7 @@ import type { Task } from '../../../../engine/contract/task.js';
 import { eventMessage } from '../../../../engine/journal/event-registry.js';
 import { resumeRun } from '../../../../engine/lifecycle/lifecycle.js';
 import type { Transport } from '../../../../remote/transport.js';
-import { lastingCount, sessionTasks } from '../../../../servers/clients/session-tasks.js';
+import { lastingCount, sessionTasks } from '../../../../servers/actions/clients/session-tasks.js';
 import { clientReach } from '../../observe/host-view.js';
 
 test.each([

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { explainFailure } from '../../../../../src/platforms/dcos/actions/explain-failure.js';
 import { printed, readHost } from '../../../../../src/servers/host/run-script.js';
-import { actionReport } from '../../../../../src/servers/host/shell-report.js';
+import { actionReport } from '../../../../../src/servers/host/shell-libraries.js';
 import { detachedAnswer } from '../../../../../src/remote/detached.js';
 import { unwrapOutputs } from '../../../../../src/remote/ssh-command.js';
 import { explainSshFailure } from '../../../../../src/remote/ssh-outcome.js';
@@ -40,7 +40,7 @@ export const hostParsers: readonly Parser[] = [
   },
   {
     name: 'report of an action',
-    files: ['servers/host/shell-report'],
+    files: ['servers/host/shell-libraries'],
     seeds: [linesOf('did=stopped', 'failed=write', 'detail:ZnVsbAo=')],
     parse: (stdout) => {
       const { code, detail } = actionReport({ stdout, stderr: stdout });
@@ -53,10 +53,10 @@ export const hostParsers: readonly Parser[] = [
     files: [
       'servers/host/run-script',
       'servers/host/blocked-ports',
-      'servers/keep/disk-fate',
-      'servers/keep/guard-disk',
-      'servers/reboot/reboot-faults',
-      'servers/reboot/reboot-host',
+      'servers/storage/retention/decide-retention',
+      'servers/storage/retention/keep-before-change',
+      'servers/actions/reboot/reboot-faults',
+      'servers/actions/reboot/reboot-host',
       ...inZookeeper(
         'tasks/backup/backup-task',
         'discover/aliases',

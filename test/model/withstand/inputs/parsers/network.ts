@@ -150,7 +150,7 @@ export const networkParsers: readonly Parser[] = [
   },
   {
     name: 'node of the lock',
-    files: ['servers/nodes/cluster-lock', 'model/json-text'],
+    files: ['servers/actions/znodes/cluster-lock', 'model/json-text'],
     seeds: [
       '{"run":"r","owner":"a@b","since":"2026-11-23T06:31:44.000Z","token":"t","pid":7,"pidSpace":"s"}',
     ],

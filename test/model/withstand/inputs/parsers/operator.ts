@@ -211,7 +211,7 @@ export const operatorParsers: readonly Parser[] = [
   },
   {
     name: 'a pasted log',
-    files: ['operations/explain-log', 'servers/examine/log-entries'],
+    files: ['operations/explain-log', 'servers/checks/logs/log-entries'],
     seeds: [
       linesOf(
         '2024-05-01 03:00:00,123 - WARN Cannot open channel to 2',

@@ -5,25 +5,25 @@ import { buffer } from 'node:stream/consumers';
 import type { Transport } from '../../../../../src/remote/transport.js';
 import { mastersIn } from '../../../../../src/operations/history/earlier-agents.js';
 import { viewOf } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
-import { BroughtError } from '../../../../../src/servers/brought/brought-file.js';
-import { manifestIn } from '../../../../../src/servers/brought/check-manifest.js';
-import { scanLog } from '../../../../../src/servers/disk/formats/log-format.js';
-import { scanSnapshot } from '../../../../../src/servers/disk/formats/snapshot-format.js';
-import { znodeChanges } from '../../../../../src/servers/disk/formats/znode-versions.js';
-import { bytesFromHost } from '../../../../../src/servers/disk/host-bytes.js';
-import { unknownBecause } from '../../../../../src/servers/disk/read-disk.js';
-import { bufferSource, storeFile } from '../../../../../src/servers/recovery/store-file.js';
-import { hostDisk } from '../../../../../src/servers/disk/host-disk.js';
-import { scanIn } from '../../../../../src/servers/java/scan-data.js';
+import { BroughtError } from '../../../../../src/servers/backup/open/local-file.js';
+import { manifestIn } from '../../../../../src/servers/backup/open/check-manifest.js';
+import { scanLog } from '../../../../../src/servers/storage/formats/log-format.js';
+import { scanSnapshot } from '../../../../../src/servers/storage/formats/snapshot-format.js';
+import { znodeChanges } from '../../../../../src/servers/storage/formats/znode-versions.js';
+import { bytesFromHost } from '../../../../../src/servers/storage/disk/stream-from-host.js';
+import { unknownBecause } from '../../../../../src/servers/storage/disk/read-disk.js';
+import { bufferSource, storeFile } from '../../../../../src/servers/recovery/copy/store-file.js';
+import { hostDisk } from '../../../../../src/servers/storage/disk/host-disk.js';
+import { scanIn } from '../../../../../src/servers/storage/java/scan-data.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { tryGoneFrom } from '../../../../../src/platforms/zookeeper/recovery/check-gone.js';
-import { sentIn } from '../../../../../src/servers/recovery/copy-data.js';
-import { readPlace } from '../../../../../src/servers/recovery/host-state.js';
+import { sentIn } from '../../../../../src/servers/recovery/copy/copy-data.js';
+import { readPlace } from '../../../../../src/servers/recovery/preflight/host-state.js';
 import { completeSnapshot, logRecord } from '../../../../support/zookeeper/data-files.js';
 import { snapshotWith } from '../../../../support/zookeeper/tree-files.js';
-import { FormatError } from '../../../../../src/servers/disk/formats/byte-window.js';
-import { readHeap, readLoadSettings } from '../../../../../src/servers/recovery/load-settings.js';
-import { TreeReader } from '../../../../../src/servers/tree/read-tree.js';
+import { FormatError } from '../../../../../src/servers/storage/formats/byte-window.js';
+import { readHeap, readLoadSettings } from '../../../../../src/servers/recovery/preflight/load-settings.js';
+import { TreeReader } from '../../../../../src/servers/storage/tree/read-tree.js';
 import { type Parser, printing, reporting } from '../parser.js';
 import { sourceOf } from '../../../../../src/operations/recovery/recovery-fields.js';
 import { ProblemError } from '../../../../../src/operations/problem.js';
@@ -92,7 +92,7 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the Java options and the heap of a server that gets data',
-    files: ['servers/recovery/load-settings'],
+    files: ['servers/recovery/preflight/load-settings'],
     seeds: [
       'runs=yes\noptions=-Xmx1g␊-Djute.maxbuffer=9␊\nMaxHeapSize=1073741824\nUseG1GC=true\nG1HeapRegionSize=1048576',
     ],
@@ -122,7 +122,7 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the manifest of a backup',
-    files: ['servers/brought/check-manifest'],
+    files: ['servers/backup/open/check-manifest'],
     seeds: [
       JSON.stringify({
         schema: 'succession.backup/1',
@@ -148,13 +148,13 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the scan of a file by Java',
-    files: ['servers/java/scan-data'],
+    files: ['servers/storage/java/scan-data'],
     seeds: ['true 114 0 1,1000,2,2000,16,114,,-5,36', '00000000a1b2c3d4000000012f'],
     parse: (text) => scanIn({ kind: 'good', text }),
   },
   {
     name: 'the snapshots and logs of a disk',
-    files: ['servers/disk/host-disk', 'servers/disk/disk-files'],
+    files: ['servers/storage/disk/host-disk', 'servers/storage/disk/disk-files'],
     seeds: [
       [
         'now=1798000009',
@@ -180,7 +180,7 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the marks, the backups and the free space of a host',
-    files: ['servers/recovery/host-state'],
+    files: ['servers/recovery/preflight/host-state'],
     seeds: [
       'claimedBy=20261227-102559-769c\nreplacedBy=\ndataSpace=64 9000 99999 99 ext4 /d\nlogSpace=65 9000 99999 99 ext4 /l\ndataFilesSpace=64 9000 99999 99 ext4 /d/version-2\nlogFilesSpace=66 90 99999 99 ext4 /l/version-2\nbackup=r1',
     ],
@@ -212,7 +212,7 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the bytes of a file on a host',
-    files: ['servers/disk/host-bytes'],
+    files: ['servers/storage/disk/stream-from-host'],
     seeds: ['16 20 7:457:1798000000\nZKSN'],
     parse: (text) => {
       const outputs = [text];
@@ -228,7 +228,7 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the size of a stored file',
-    files: ['servers/recovery/store-file'],
+    files: ['servers/recovery/copy/store-file'],
     seeds: ['stored=0\n'],
     parse: (stdout) => {
       const targets = [{ host: viewOf(cluster, 'a'), script: () => '' }];
@@ -238,7 +238,7 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the checksum of a sent file',
-    files: ['servers/recovery/copy-data'],
+    files: ['servers/recovery/copy/copy-data'],
     seeds: ['checksum=4294967295 65536\n'],
     parse: (stderr) => sentIn({ kind: 'exited', status: 0, stdout: '', stderr }, 'a', 'log.1'),
   },

@@ -11,16 +11,16 @@ import {
   filesToKeep,
   lackOfSpace,
 } from '../../../../../src/platforms/zookeeper/tasks/backup/backup-files.js';
-import { checkKeyFiles } from '../../../../../src/servers/examine/check-files.js';
-import { peerCheck } from '../../../../../src/servers/examine/peer-ports.js';
-import { ruleVerdicts } from '../../../../../src/servers/examine/rules.js';
+import { checkKeyFiles } from '../../../../../src/servers/checks/security/check-key-files.js';
+import { peerCheck } from '../../../../../src/servers/checks/network/peer-ports.js';
+import { ruleVerdicts } from '../../../../../src/servers/checks/rules.js';
 import { parseSocketAddress } from '../../../../../src/servers/host/socket-address.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { readContainerDefinition } from '../../../../../src/platforms/zookeeper/containers/container-definition.js';
 import { readNextContainer } from '../../../../../src/platforms/zookeeper/containers/next-container.js';
 import { withContainerNames } from '../../../../../src/platforms/zookeeper/discover/container-name.js';
-import { memberOn } from '../../../../../src/servers/discover/found-member.js';
-import { readServers } from '../../../../../src/servers/discover/read-servers.js';
+import { memberOn } from '../../../../../src/servers/member/discover/found-member.js';
+import { readServers } from '../../../../../src/servers/member/discover/read-servers.js';
 import {
   commandsFor,
   detectService,
@@ -28,20 +28,20 @@ import {
 } from '../../../../../src/platforms/zookeeper/managers/registry.js';
 import { clientReach, hostView } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
 import { lackingOptions } from '../../../../../src/platforms/zookeeper/observe/java-options.js';
-import { javaOptions } from '../../../../../src/servers/read/java-options.js';
-import { observeHost } from '../../../../../src/servers/read/observe-host.js';
+import { javaOptions } from '../../../../../src/servers/member/java-options.js';
+import { observeHost } from '../../../../../src/servers/member/observe-host.js';
 import { ownershipOn } from '../../../../../src/platforms/zookeeper/observe/ownership.js';
 import { hostFaults, readResources } from '../../../../../src/platforms/zookeeper/examine/read-resources.js';
 import { withSettings } from '../../../../../src/platforms/zookeeper/server-list/edit-settings.js';
 import { rewriteList } from '../../../../../src/platforms/zookeeper/server-list/rewrite-list.js';
 import { withRole } from '../../../../../src/platforms/zookeeper/server-list/seed-files.js';
-import { readServerList } from '../../../../../src/servers/zoo-cfg/server-list.js';
+import { readServerList } from '../../../../../src/servers/member/zoo-cfg/server-list.js';
 import { judgeGrowth } from '../../../../../src/platforms/zookeeper/examine/growth-faults.js';
 import { javaFaults } from '../../../../../src/platforms/zookeeper/examine/upgrade-faults.js';
 import { quote } from '../../../../../src/remote/quote.js';
 import { serverProcess } from '../../../../support/zookeeper/server-process.js';
 import { linesOf, type Parser, reporting } from '../parser.js';
-import { whyNotServing } from '../../../../../src/servers/examine/causes.js';
+import { whyNotServing } from '../../../../../src/servers/checks/logs/why-not-serving.js';
 import { withOwnUnits } from '../../../../../src/platforms/zookeeper/discover/own-units.js';
 import { testCluster } from '../../../../support/dcos/task-context.js';
 import { isUnheard } from '../../../../../src/platforms/zookeeper/observe/hears-nobody.js';
@@ -213,7 +213,7 @@ export const inZookeeper = (...names: readonly string[]): readonly string[] =>
 export const zookeeperParsers: readonly Parser[] = [
   {
     name: 'zoo.cfg',
-    files: ['servers/zoo-cfg/properties', 'servers/zoo-cfg/server-list'],
+    files: ['servers/member/zoo-cfg/properties', 'servers/member/zoo-cfg/server-list'],
     seeds: [settings, linesOf('server.1=a:1:2', 'server.2=[::1]:1:2', 'group.1=1:2', 'weight.1=2')],
     parse: (text) => {
       readServerList(text, { ...format, syntax: text.length % 2 === 0 ? '3.4' : '3.5', electsOverUdp: true });
@@ -236,7 +236,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'state of a ZooKeeper host',
-    files: ['servers/read/observe-host'],
+    files: ['servers/member/observe-host'],
     seeds: [
       linesOf(
         'process=b/7/9',
@@ -258,7 +258,7 @@ export const zookeeperParsers: readonly Parser[] = [
   {
     name: 'processes of a ZooKeeper host',
     files: [
-      'servers/discover/read-servers',
+      'servers/member/discover/read-servers',
       ...inZookeeper('managers/registry', 'managers/container', 'managers/by-hand'),
     ],
     seeds: processes.map((own) =>
@@ -299,10 +299,10 @@ export const zookeeperParsers: readonly Parser[] = [
   {
     name: 'what the next start of a member depends on',
     files: [
-      'servers/read/read-member',
+      'servers/member/read-member',
       ...inZookeeper('examine/plain-member', 'discover/own-units'),
-      'servers/java/ask-java',
-      'servers/examine/read-certificates',
+      'servers/storage/java/run-java',
+      'servers/checks/security/read-certificates',
       'platforms/dcos/examine/examine-masters',
     ],
     seeds: [memberText],
@@ -338,7 +338,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'ports of the other members',
-    files: ['servers/examine/peer-ports'],
+    files: ['servers/checks/network/peer-ports'],
     seeds: [linesOf('peer0=refused', 'peer1=silent', 'peer2=unresolved', 'peer3=open')],
     parse: async (text) => {
       const member = await (voter ??= readVoter());
@@ -368,7 +368,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: "Java's cache of names",
-    files: ['servers/read/name-cache'],
+    files: ['servers/member/dns-cache'],
     seeds: [linesOf('options=sun.net.inetaddr.ttl=60␊', 'cacheSetting=10', 'idAge=9', 'processAge=9')],
     parse: async (text) => {
       const seconds = await staleSeconds(hostsWith(text), 'a');
@@ -418,7 +418,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'options and version of Java',
-    files: ['servers/read/java-options', ...inZookeeper('examine/upgrade-faults')],
+    files: ['servers/member/java-options', ...inZookeeper('examine/upgrade-faults')],
     seeds: ['options=zookeeper.skipACL=yes␊jute.maxbuffer=9␊\nJAVA_VERSION="1.8.0" /jvm/java-11'],
     parse: async (text) => {
       javaFaults('a', text, { from: '3.4.14', to: '3.5.10' });
@@ -507,7 +507,7 @@ export const zookeeperParsers: readonly Parser[] = [
   },
   {
     name: 'address of a socket',
-    files: ['servers/clients/read-clients', 'servers/host/socket-address'],
+    files: ['servers/actions/clients/read-clients', 'servers/host/socket-address'],
     seeds: [
       '0100007F:0885',
       '0000000000000000FFFF00000100007F:0885',

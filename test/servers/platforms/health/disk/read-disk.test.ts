@@ -9,10 +9,10 @@ import { compress } from 'snappyjs';
 import { expect, onTestFinished, test } from 'vitest';
 import { completeSnapshot, logFile, logRecord } from '../../../../support/zookeeper/data-files.js';
 import { stoppedDisk } from '../../../../support/zookeeper/folder-host.js';
-import { type DiskFiles, UnreadableFileError } from '../../../../../src/servers/disk/disk-files.js';
-import { broughtDisk } from '../../../../../src/servers/brought/brought-disk.js';
-import { lastLogged } from '../../../../../src/servers/disk/log-ends.js';
-import { readDisk } from '../../../../../src/servers/disk/read-disk.js';
+import { type DiskFiles, UnreadableFileError } from '../../../../../src/servers/storage/disk/disk-files.js';
+import { broughtDisk } from '../../../../../src/servers/backup/open/local-backup.js';
+import { lastLogged } from '../../../../../src/servers/storage/disk/last-transaction.js';
+import { readDisk } from '../../../../../src/servers/storage/disk/read-disk.js';
 
 const snapshot = completeSnapshot;
 const first = 0x1_0000_0001n;

@@ -9,9 +9,9 @@ import { findDistribution } from '../../../../../src/lab/processes/zookeeper-dis
 import { localTransport } from '../../../../../src/remote/local.js';
 import { quote } from '../../../../../src/remote/quote.js';
 import { type ShellPart, shellScript } from '../../../../../src/remote/shell-file.js';
-import { dataVerdict } from '../../../../../src/servers/examine/check-data.js';
-import type { CheckedMember } from '../../../../../src/servers/read/read-server.js';
-import { serverLibrary } from '../../../../../src/servers/host/shell-report.js';
+import { dataVerdict } from '../../../../../src/servers/checks/data/check-data.js';
+import type { CheckedMember } from '../../../../../src/servers/member/read-server.js';
+import { serverLibrary } from '../../../../../src/servers/host/shell-libraries.js';
 import { dataFolderWith, logOf, writes } from '../../../../support/zookeeper/history-files.js';
 import { converse } from '../../../../support/zookeeper/history/known-history.js';
 

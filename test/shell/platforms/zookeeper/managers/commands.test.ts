@@ -3,18 +3,18 @@ import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSy
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { fillTemplate } from '../../../../../src/servers/site.js';
+import { fillTemplate } from '../../../../../src/servers/host/cluster-spec.js';
 import { addAttributes, attributesOf, hasAttributeTools } from '../../../../support/file-attributes.js';
 import { serverProcess } from '../../../../support/zookeeper/server-process.js';
 import { localTransport } from '../../../../../src/remote/local.js';
 import { commandsSchema } from '../../../../../src/platforms/zookeeper/cluster-file/host-keys.js';
-import { readServers } from '../../../../../src/servers/discover/read-servers.js';
+import { readServers } from '../../../../../src/servers/member/discover/read-servers.js';
 import {
   commandsFor,
   detectService,
   serviceManagers,
 } from '../../../../../src/platforms/zookeeper/managers/registry.js';
-import type { ServerProcess } from '../../../../../src/servers/discover/server-process.js';
+import type { ServerProcess } from '../../../../../src/servers/member/discover/server-process.js';
 
 function run(command: string): number | null {
   return spawnSync('sh', ['-c', command]).status;

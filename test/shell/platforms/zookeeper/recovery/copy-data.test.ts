@@ -13,9 +13,9 @@ import { carryBackup } from '../../../../../src/platforms/zookeeper/tasks/backup
 import { localTransport } from '../../../../../src/remote/local.js';
 import { quote } from '../../../../../src/remote/quote.js';
 import type { CommandResult, Transport } from '../../../../../src/remote/transport.js';
-import { logHeader } from '../../../../../src/servers/disk/formats/log-format.js';
-import { copyData, type FurtherLog } from '../../../../../src/servers/recovery/copy-data.js';
-import { bufferSource, storeFile } from '../../../../../src/servers/recovery/store-file.js';
+import { logHeader } from '../../../../../src/servers/storage/formats/log-format.js';
+import { copyData, type FurtherLog } from '../../../../../src/servers/recovery/copy/copy-data.js';
+import { bufferSource, storeFile } from '../../../../../src/servers/recovery/copy/store-file.js';
 import { breakingLine, type LineFault } from '../../../../support/breaking-line.js';
 import { logFile, logRecord, sealed } from '../../../../support/zookeeper/data-files.js';
 import { fakeHostView, fakePlatform } from '../../../../support/zookeeper/fake-host.js';

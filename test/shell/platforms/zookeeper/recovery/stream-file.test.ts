@@ -10,8 +10,8 @@ import { localTransport } from '../../../../../src/remote/local.js';
 import { sshTransport } from '../../../../../src/remote/ssh.js';
 import type { Transport } from '../../../../../src/remote/transport.js';
 import { failed } from '../../../../../src/engine/contract/outcome.js';
-import { PosixChecksum } from '../../../../../src/servers/recovery/posix-checksum.js';
-import { streamFile } from '../../../../../src/servers/recovery/stream-file.js';
+import { PosixChecksum } from '../../../../../src/servers/host/posix-checksum.js';
+import { streamFile } from '../../../../../src/servers/recovery/copy/stream-file.js';
 
 /** Runs `send` on one side, and each of `receivers` on the other. */
 async function pass(

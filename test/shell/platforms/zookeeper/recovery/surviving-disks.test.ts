@@ -4,12 +4,12 @@ import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync
 import { join } from 'node:path';
 import { assert, expect, test } from 'vitest';
 import { recoveryPlan } from '../../../../../src/planner/recovery/recovery-plan.js';
-import { lastingCauses, loggedCauses } from '../../../../../src/servers/recovery/check-target.js';
+import { lastingCauses, loggedCauses } from '../../../../../src/servers/recovery/preflight/check-target.js';
 import type { RecoveryRequest } from '../../../../../src/servers/recovery/recovery-request.js';
 import { zookeeperPlatform } from '../../../../../src/platforms/zookeeper/platform.js';
-import { hostSite } from '../../../../../src/platforms/zookeeper/recovery/host-site.js';
-import { loadProblems } from '../../../../../src/servers/recovery/check-load.js';
-import { readOnHost } from '../../../../../src/servers/recovery/read-sources.js';
+import { hostSite } from '../../../../../src/platforms/zookeeper/recovery/host-driver.js';
+import { loadProblems } from '../../../../../src/servers/recovery/preflight/check-load.js';
+import { readOnHost } from '../../../../../src/servers/recovery/source/read-sources.js';
 import { recoveryTasks } from '../../../../../src/servers/recovery/recovery-tasks.js';
 import { surveyEnsemble } from '../../../../../src/platforms/zookeeper/recovery/survey.js';
 import { localTransport } from '../../../../../src/remote/local.js';

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { certificatesIn } from '../../../../support/network/certificates.js';
-import { secureClient } from '../../../../../src/servers/access/client-access.js';
-import type { Security } from '../../../../../src/servers/access/security-keys.js';
+import { secureClient } from '../../../../../src/servers/host/access/client-access.js';
+import type { Security } from '../../../../../src/servers/host/access/security-keys.js';
 
 let folder: string;
 const at = (name: string): string => join(folder, name);

@@ -8,9 +8,9 @@ import { fakeHostView } from '../../../../../../test/support/zookeeper/fake-host
 import { contentOf, putFiles } from '../../../../../../test/support/zookeeper/folder-content.js';
 import { early, lost, without } from '../../../../../../test/support/zookeeper/recorded-histories.js';
 import { shellFile, type ShellPart } from '../../../../../remote/shell-file.js';
-import { fileLibraries } from '../../../../../servers/change/change-files.js';
-import { backupsLibrary } from '../../../../../servers/disk/backups.js';
-import { hostScript } from '../../../../../servers/read/host-script.js';
+import { fileLibraries } from '../../../../../servers/actions/change-scripts.js';
+import { backupsLibrary } from '../../../../../servers/storage/copies/backup-folder.js';
+import { hostScript } from '../../../../../servers/member/host-script.js';
 
 const copyFiles = shellFile(new URL('./copy-data-files.sh', import.meta.url), [
   'obsolete',

@@ -4,8 +4,8 @@
 # Standard input has one file name on each line, snapshots first. In this order, the copied logs contain all
 # transactions that a copied snapshot contains.
 
-. ../../../../../servers/read/shell/host.sh
-. ../../../../../servers/disk/shell/backups.sh
+. ../../../../../servers/member/shell/host.sh
+. ../../../../../servers/storage/copies/shell/backups.sh
 
 : "${obsolete?}" # A list of the earlier backups whose space this one needs.
 : "${outdated?}" # A list of the earlier backups that go when this one is complete.

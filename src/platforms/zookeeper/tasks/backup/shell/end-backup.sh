@@ -1,7 +1,7 @@
 # Gives its name to a backup whose files have all arrived on the new machine of a member. Safe to repeat.
 
-. ../../../../../servers/change/shell/files.sh
-. ../../../../../servers/disk/shell/backups.sh
+. ../../../../../servers/actions/shell/files.sh
+. ../../../../../servers/storage/copies/shell/backups.sh
 
 : "${run?}" # The name of the run.
 

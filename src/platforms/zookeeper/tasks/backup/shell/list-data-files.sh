@@ -2,9 +2,9 @@
 # Prints `file=DISK BYTES NAME` and the free space. DISK is the number of the file system. For each earlier
 # backup of a run, it prints `earlier=DISK BYTES RUN` with the space that its deletion would free.
 
-. ../../../../../servers/read/shell/host.sh
-. ../../../../../servers/disk/shell/backups.sh
-. ../../../../../servers/examine/shell/space.sh
+. ../../../../../servers/member/shell/host.sh
+. ../../../../../servers/storage/copies/shell/backups.sh
+. ../../../../../servers/host/shell/space.sh
 
 # list FOLDER PREFIX
 list() {

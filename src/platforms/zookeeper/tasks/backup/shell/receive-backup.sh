@@ -1,7 +1,7 @@
 # Writes the standard input as one file of a backup, on the new machine of a member. Safe to repeat.
 
-. ../../../../../servers/change/shell/files.sh
-. ../../../../../servers/disk/shell/backups.sh
+. ../../../../../servers/actions/shell/files.sh
+. ../../../../../servers/storage/copies/shell/backups.sh
 . ../../../../../servers/recovery/shell/store-bytes.sh
 
 : "${run?}"  # The name of the run.

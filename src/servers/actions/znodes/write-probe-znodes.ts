@@ -1,0 +1,62 @@
+// The write probe of a run, and the nodes that it leaves in the ensemble.
+
+import { forgetPending } from '../../../clients/write-probe/pending-writes.js';
+import { RunningWriteProbe, type WriteProbeOptions } from '../../../clients/write-probe/write-probe.js';
+import { type ClientReach, ownNode, serverReach } from '../../../clients/zookeeper/access.js';
+import { removeTree } from '../../../clients/zookeeper/node-tree.js';
+import type { WriteProbe } from '../../../engine/contract/write-probe.js';
+import type { Address } from '../../../model/ensemble.js';
+
+/**
+ * The parent of all nodes of the write probe. Only the run that holds the lock writes here, so it can delete
+ * all of them at its end, also those of an abandoned run.
+ */
+const writesNode = (reach: ClientReach): string => `${ownNode(reach)}/writes`;
+
+/** `run`: the name of the run. */
+type WriteProbePlace = Pick<WriteProbeOptions, 'ledgerFile' | 'clients' | 'pauseMs'> & {
+  readonly run: string;
+};
+
+/** The write probe of a run. Start and stop it once. */
+export function zookeeperWriteProbe(reach: ClientReach, place: WriteProbePlace): WriteProbe {
+  const writeProbe = new RunningWriteProbe({ ...place, ...reach, root: `${writesNode(reach)}/${place.run}` });
+  return {
+    forgetEarlier: () => forgetPending(place.ledgerFile, Date.now()),
+    start: (addresses) => writeProbe.start(addresses),
+    moveTo: (addresses) => writeProbe.moveTo(addresses),
+    rest: () => writeProbe.rest(),
+    wake: () => writeProbe.wake(),
+    read: () => writeProbe.read(),
+    stop: () => writeProbe.stop(),
+    verify: async (addresses, signal) => {
+      try {
+        return { kind: 'verified', ...(await writeProbe.verify(addresses, signal)) };
+      } catch (error) {
+        return { kind: 'unknown', reason: error instanceof Error ? error.message : String(error) };
+      }
+    },
+    clear: (addresses, signal) => clearWrites(reach, addresses, 'every run', signal),
+  };
+}
+
+/**
+ * Deletes the nodes of the write probe through the first member that answers. Only the holder of the
+ * cluster's lock passes `every run`. Never throws: the next run deletes what is left.
+ */
+export async function clearWrites(
+  reach: ClientReach,
+  addresses: readonly Address[],
+  of: 'every run' | { readonly run: string },
+  signal: AbortSignal,
+): Promise<void> {
+  const node = of === 'every run' ? writesNode(reach) : `${writesNode(reach)}/${of.run}`;
+  for (const address of addresses) {
+    try {
+      await removeTree({ ...serverReach(reach, address), signal }, node);
+      return;
+    } catch {
+      // Try the next member.
+    }
+  }
+}

@@ -1,0 +1,159 @@
+// Tries the members that agree with the majority in turn, until one has given a whole archive.
+
+import type { MemberChecks, MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { Address } from '../../../model/ensemble.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import { pause } from '../../../remote/pause.js';
+import { type DiskFiles, DiskUnknownError } from '../../storage/disk/disk-files.js';
+import { hostDisk } from '../../storage/disk/host-disk.js';
+import { unknownBecause } from '../../storage/disk/read-disk.js';
+import { dataPortsOf } from '../../checks/data/data-queries.js';
+import { type DiskSite, servingLeader } from '../../storage/history/ensemble-history.js';
+import { type Agreement, agreeingMembers } from './agreeing-members.js';
+import { chooseParts, type RunningMember } from './choose-file-parts.js';
+import { committedZxid } from './committed-zxid.js';
+import { type BackupCandidate, listedReach, rankedMembers } from './restore-window.js';
+import type { BackupManifest } from './manifest.js';
+import type { WriteBytes } from './tar-writer.js';
+import { writeArchive, type WrittenArchive } from './write-archive.js';
+
+export interface ArchiveOutput {
+  readonly write: WriteBytes;
+  /** Takes back all that was written. False: that is not possible, as in a pipe. */
+  readonly rewind: () => Promise<boolean>;
+}
+
+export interface BackupJob {
+  readonly site: DiskSite;
+  /** `zookeeper` is for a member that does not tell its version. */
+  readonly about: Omit<BackupManifest, 'member' | 'last' | 'znodes' | 'files'>;
+  readonly output: ArchiveOutput;
+  readonly say: (text: string) => void;
+  readonly warn: (text: string) => void;
+}
+
+export interface NoBackup {
+  /** `broken-off`: the output has a part of an archive. `no-majority`: the members differ, and nothing shows which are right. */
+  readonly kind: 'none-serves' | 'two-ensembles' | 'no-majority' | 'none-whole' | 'broken-off';
+  /** A line for each member. */
+  readonly seen: readonly string[];
+  /** The members that were not tried, because their data differ from those of the majority. */
+  readonly differing: readonly MemberFinding[];
+}
+
+export interface TakenBackup extends WrittenArchive {
+  readonly kind: 'written';
+  readonly agreement: Agreement;
+  /** A member that logs no digests counts no wrong ones either. */
+  readonly compared: MemberChecks['dataCompared'];
+  /** The leader when the members were compared. */
+  readonly leader: Address | null;
+}
+
+type BackupEnd = TakenBackup | NoBackup;
+
+/** Further rounds outlast a usual election. */
+const pausesMs = [2000, 5000];
+
+/** Throws only as the output does. */
+export async function takeBackup(job: BackupJob): Promise<BackupEnd> {
+  const { signal } = job.site;
+  let end = await tryMembers(job);
+  for (const pauseMs of pausesMs) {
+    if (end.kind === 'written' || end.kind === 'broken-off' || signal.aborted) break;
+    job.say(`No member has given a backup. Trying again in ${pauseMs / 1000} s.`);
+    await pause(pauseMs, signal);
+    end = await tryMembers(job);
+  }
+  return end;
+}
+
+async function tryMembers({ site, about, output, say, warn }: BackupJob): Promise<BackupEnd> {
+  const services = await Promise.all(about.members.map(({ address }) => site.observeService(address)));
+  const reasons = new Map(services.map(({ address, evidence }) => [address, evidence]));
+  const failed = (kind: NoBackup['kind'], differing: NoBackup['differing'] = []): NoBackup => ({
+    kind,
+    differing,
+    seen: [...reasons].map(([address, reason]) => `${address}: ${reason}`),
+  });
+  if (await hasTwoQuorums(site, services)) return failed('two-ensembles');
+  const leader = servingLeader(services);
+  const serving = [...services.filter(({ mode }) => mode === 'follower'), ...(leader ? [leader] : [])];
+  if (serving.length === 0) return failed('none-serves');
+  const [agreement, listings] = await Promise.all([
+    agreeingMembers(dataPortsOf(site), serving, services.length),
+    Promise.all(serving.map(({ address }) => listDisk(site, address).catch(unknownBecause))),
+  ]);
+  const { differing, trusted, doubted } = agreement;
+  for (const { host, seen } of differing) if (host !== null) reasons.set(host, seen);
+  if (trusted.length === 0) return failed('no-majority');
+  let waiting = serving.flatMap(({ address, version }, index): readonly Candidate[] => {
+    const disk = listings[index];
+    const reach = disk !== undefined && 'listing' in disk ? listedReach(disk.listing) : null;
+    const standing = { isLeader: address === leader?.address, isDoubted: doubted.includes(address) };
+    return trusted.includes(address) ? [{ address, version, ...standing, reach, wasScanned: false }] : [];
+  });
+  while (!site.signal.aborted) {
+    const [best, ...others] = rankedMembers(waiting);
+    if (best === undefined) break;
+    const { address, version } = best;
+    waiting = others;
+    try {
+      say(`Reading the snapshots and logs of ${address}.`);
+      const parts = await chooseParts(runningMember(site, address, say));
+      const scanned = { ...best, reach: parts.reach, wasScanned: true };
+      if (!best.wasScanned && parts.hasGap && rankedMembers([scanned, ...others])[0] !== scanned) {
+        say(`The logs of ${address} have a gap, so another member can reach further back.`);
+        waiting = [scanned, ...others];
+        continue;
+      }
+      const source = { ...about, zookeeper: version ?? about.zookeeper, member: address };
+      return {
+        kind: 'written',
+        agreement,
+        compared: parts.hasDigest && agreement.byDigests ? 'digests' : agreement.byCounts,
+        leader: leader?.address ?? null,
+        ...(await writeArchive(parts, source, output.write, say)),
+      };
+    } catch (error) {
+      const { reason } = unknownBecause(error);
+      if (site.signal.aborted || !(await output.rewind()))
+        return { kind: 'broken-off', seen: [`${address}: ${reason}`], differing };
+      reasons.set(address, reason);
+      warn(`No backup from ${address}: ${reason}`);
+    }
+  }
+  return failed('none-whole', differing);
+}
+
+interface Candidate extends BackupCandidate {
+  readonly version: string | null;
+  /** `reach` is from its scanned files, and not from their names. */
+  readonly wasScanned: boolean;
+}
+
+/** A leader that is cut off still calls itself so for some seconds, but commits nothing. */
+async function hasTwoQuorums(site: DiskSite, services: readonly ServiceObservation[]): Promise<boolean> {
+  const leaders = services.filter(({ mode }) => mode === 'leader');
+  if (leaders.length < 2) return false;
+  const commits = await Promise.allSettled(leaders.map(({ address }) => committedZxid(site, address)));
+  return commits.filter(({ status }) => status === 'fulfilled').length > 1;
+}
+
+/** Throws {@link DiskUnknownError}. */
+async function listDisk(site: DiskSite, address: Address): Promise<DiskFiles> {
+  const owner = site.ownerOf(address);
+  if (owner === undefined) throw new DiskUnknownError('its data folder is not known');
+  const disk = await hostDisk(site, owner);
+  if (disk.kind === 'unknown') throw new DiskUnknownError(disk.reason);
+  return disk;
+}
+
+function runningMember(site: DiskSite, address: Address, say: BackupJob['say']): RunningMember {
+  return {
+    list: () => listDisk(site, address),
+    commit: () => committedZxid(site, address),
+    wait: () => pause(1000, site.signal),
+    say,
+  };
+}

@@ -1,0 +1,208 @@
+// Says why a member does not serve, from its log and its sockets. Pure.
+
+import {
+  memberFinding,
+  type MemberFinding,
+  needsRebuild,
+  type Remedy,
+} from '../../../engine/contract/member-checks.js';
+import type { Address } from '../../../model/ensemble.js';
+import { isLoopback } from '../../../model/address.js';
+import { emptyQuorumDanger } from '../../../model/empty-servers.js';
+import { conditionOf } from '../../../model/member-condition.js';
+import { formatList } from '../../../model/wording.js';
+import { type KnownMessage, knownMessages } from './known-messages.js';
+import {
+  type CheckedMember,
+  listensAt,
+  rebuildRemedy,
+  hasProcess,
+  foundOn,
+} from '../../member/read-server.js';
+
+/** Null if the member serves, or if only this machine fails to reach it. */
+export function whyNotServing(read: CheckedMember): MemberFinding | null {
+  const member = withPresentErrors(read);
+  const { service, host } = member;
+  const condition = conditionOf({ report: service, process: hasProcess(member) ? 'runs' : 'none' });
+  if (condition.kind === 'serves' || service.speaksTls === true) return null;
+  if (host.state === 'T')
+    return {
+      ...foundOn(member, 'not-serving', 'a signal has suspended its process', { kind: 'continue-process' }),
+      suspended: true,
+    };
+  // A limit is not the only reason for closed connections. A server also closes them if it fails to load its data, and
+  // after each election if its epoch is later than the leader's (the subject `history`).
+  const isExplained = (): boolean =>
+    failsToStart(member) || knownErrorOf(member)?.message.subject === 'history';
+  if (condition.kind === 'unreachable' && condition.obstacle === 'unusable-answer' && !isExplained())
+    return foundOn(member, 'no-answer', `its client port gives no usable answer: ${service.evidence}`, {
+      kind: 'raise-connections',
+    });
+  const known = idCause(member) ?? knownCause(member) ?? socketCause(member) ?? otherPortCause(member);
+  if (condition.kind === 'stopped' && host.logs + host.snapshots === 0)
+    // The log can still have errors about the data that are gone.
+    return known === null || needsRebuild(known) ? noData(member) : known;
+  if (known !== null) return known;
+  if (condition.kind === 'unreachable') return failsToStart(member) ? unknownCause(member, 'read-log') : null;
+  if (condition.kind !== 'stopped') return unreachedPeers(member) ?? unknownCause(member, 'read-log');
+  return unknownCause(member, 'start-server');
+}
+
+/** Such a server tries to listen at the address of another member, and its log blames that address. */
+function idCause(member: CheckedMember): MemberFinding | null {
+  if (member.wrongId === undefined) return null;
+  const { inFile, listed } = member.wrongId;
+  const path = `${member.paths.data}/myid`;
+  return foundOn(member, 'not-serving', `${path} has ${inFile}, but its line is server.${listed}`, {
+    kind: 'restore-file',
+    edit: `write ${listed} into ${path}`,
+  });
+}
+
+function noData({ address, paths }: CheckedMember): MemberFinding {
+  const seen = `it is stopped, and its data folder is empty: ${paths.data}/version-2 has no snapshot`;
+  const purpose = `check that its disk is mounted. Do not start it without data: ${emptyQuorumDanger}. If its data are lost, copy the data from the other members`;
+  return memberFinding('no-data', address, seen, rebuildRemedy(address, purpose));
+}
+
+/** A supervisor starts a failing server again and again. It then has a process, no client port, and errors in its log. */
+function failsToStart(member: CheckedMember): boolean {
+  const { host, ports, settings } = member;
+  const clientPorts = [ports.clientPort, Number(settings.get('clientPort'))];
+  const isListening = clientPorts.some((port) => listensAt(member, port).length > 0);
+  return !isListening && host.error.some((line) => /\b(?:ERROR|FATAL)\b|status=[1-9]/.test(line));
+}
+
+/** Whether the server has loaded its data, and takes part in elections. */
+function hasStarted(member: CheckedMember): boolean {
+  return listensAt(member, member.ports.electionPort).length > 0;
+}
+
+/** The member without the errors that log-errors.sh marks as those of an earlier start, if the present one has succeeded. */
+function withPresentErrors(member: CheckedMember): CheckedMember {
+  const error = member.host.error.filter((line) => !line.startsWith('(earlier start) '));
+  return hasStarted(member) ? { ...member, host: { ...member.host, error } } : member;
+}
+
+function knownCause(member: CheckedMember): MemberFinding | null {
+  const known = knownErrorOf(member);
+  return (
+    known &&
+    knownErrorFinding(
+      member.address,
+      known,
+      member.remedy(
+        { kind: 'known-error', message: known.message, onHost: known.message.remedy(member) },
+        member,
+      ),
+    )
+  );
+}
+
+/** An error in a log that explains why its server does not serve. */
+export interface KnownError {
+  readonly message: KnownMessage;
+  readonly line: string;
+}
+
+function knownErrorOf(member: CheckedMember): KnownError | null {
+  const { host } = withPresentErrors(member);
+  return knownErrorIn(host.error, hasStarted(member) ? 'end' : hasProcess(member) ? 'none' : 'wait');
+}
+
+/** `unfit`: what the state of the server rules out, as in `KnownMessage.explains`. */
+export function knownErrorIn(errors: readonly string[], unfit: 'end' | 'wait' | 'none'): KnownError | null {
+  for (const message of knownMessages) {
+    const lines = message.explains === unfit ? [] : errors.filter((error) => message.pattern.test(error));
+    // ZooKeeper also prints some errors without their exceptions.
+    const line = lines.findLast((error) => error.includes(' | ')) ?? lines.at(0);
+    if (line !== undefined) return { message, line };
+  }
+  return null;
+}
+
+export function knownErrorFinding(
+  address: Address,
+  { message, line }: KnownError,
+  remedy: Remedy,
+): MemberFinding {
+  const { pattern, cause, isHint, isSecret } = message;
+  const [code, seen] =
+    isHint === true
+      ? (['cause-unknown', `the cause is not known. Its log has a hint that ${cause}`] as const)
+      : (['not-serving', cause] as const);
+  return memberFinding(code, address, seen, remedy, isSecret === true ? [] : partsWith(line, pattern));
+}
+
+/** An error has its exceptions after ` | `. The part with the known message and the last cause say most. */
+function partsWith(line: string, pattern: RegExp): readonly string[] {
+  const parts = line.split(' | ');
+  const known = parts.findLast((part) => pattern.test(part));
+  return known === undefined ? [line] : [...new Set([known, ...parts.slice(-1)])];
+}
+
+function otherPortCause(member: CheckedMember): MemberFinding | null {
+  const { settings, ports, paths } = member;
+  const named = Number(settings.get('clientPort'));
+  if (listensAt(member, named).length === 0 || listensAt(member, ports.clientPort).length > 0) return null;
+  const seen = `it listens for clients at port ${named}, and Succession asks port ${ports.clientPort}`;
+  const edit = `correct clientPort in ${paths.configuration} and restart it, or correct the port in the cluster file`;
+  return foundOn(member, 'not-serving', seen, { kind: 'correct-address', edit });
+}
+
+function socketCause(member: CheckedMember): MemberFinding | null {
+  const { ports, shell, paths } = member;
+  const addresses = listensAt(member, ports.electionPort);
+  // In a lab, all servers have addresses of the loopback.
+  if (addresses.length === 0 || !addresses.every(isLoopback) || isLoopback(shell.dial)) return null;
+  const seen = `its election port ${ports.electionPort} listens only at a loopback address, which no other member reaches`;
+  const edit = `correct the line for ${shell.dial} in /etc/hosts, or set quorumListenOnAllIPs=true in ${paths.configuration}. Then restart it`;
+  return foundOn(member, 'not-serving', seen, { kind: 'correct-address', edit });
+}
+
+/** `QuorumCnxManager.connectOne`. The exception tells a stopped peer from a network that drops packets. */
+function unreachedPeers(member: CheckedMember): MemberFinding | null {
+  const last = new Map(
+    member.host.error.flatMap((line) => {
+      const peer = /Cannot open (?:secure )?channel to \d+ at election address (\S+)/.exec(line)?.[1];
+      return peer === undefined ? [] : [[peer.replace(/^\//, ''), line] as const];
+    }),
+  );
+  if (last.size === 0) return null;
+  const lines = [...last.values()];
+  const peers = formatList([...last].map(([peer, line]) => `${peer} (${obstacleIn(line)})`));
+  const kind = lines.every((line) => line.includes('Connection refused')) ? 'start-peers' : 'reach-peers';
+  const seen = `it has no leader, and its last attempts to connect to ${peers} have failed`;
+  return foundOn(member, 'waits-for-others', seen, { kind }, lines.slice(-1));
+}
+
+/** Java's exceptions for a failed connection, each with its words in a finding. */
+const connectionObstacles: readonly (readonly [RegExp, string])[] = [
+  [/UnknownHostException/, 'unknown name'],
+  [/Connection refused/, 'connection refused'],
+  [/No route to host/, 'no route to host'],
+  [/[Cc]onnect timed out/, 'timed out'],
+];
+
+function obstacleIn(line: string): string {
+  return connectionObstacles.find(([pattern]) => pattern.test(line))?.[1] ?? 'see the log';
+}
+
+/** So many errors fit on a screen. */
+const shownErrors = 3;
+
+function unknownCause(member: CheckedMember, kind: 'read-log' | 'start-server'): MemberFinding {
+  const { logSource, error } = member.host;
+  const isStopped = !hasProcess(member);
+  // A warning never ends a server.
+  const lines = error.filter((line) => !isStopped || !/\bWARN\b/.test(line)).slice(-shownErrors);
+  const evidence =
+    logSource === undefined
+      ? 'no log was found'
+      : lines.length === 0
+        ? `${logSource} has no error since the server last started or served`
+        : `Succession knows none of the errors in ${logSource}. The last ones follow, and they can be unrelated`;
+  const seen = `${isStopped ? 'it is stopped, and ' : ''}the cause is not known: ${evidence}`;
+  return foundOn(member, 'cause-unknown', seen, { kind }, lines);
+}

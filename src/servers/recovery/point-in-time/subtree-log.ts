@@ -1,0 +1,108 @@
+// Reads what the logs of one history show of a subtree.
+//
+// Each member purges at its own times, and does not log what it gets in the leader's snapshot. So the logs of all disks
+// are joined, and what is found in them does not depend on which member leads.
+
+import { type DiskFile, type DiskFiles, newestFirst } from '../../storage/disk/disk-files.js';
+import { ByteWindow } from '../../storage/formats/byte-window.js';
+import { forEachRecord, markIn, sessionIn, type TransactionMark } from '../../storage/formats/log-format.js';
+import { operationsIn } from '../../storage/formats/transaction-format.js';
+import { unknownBecause } from '../../storage/disk/read-disk.js';
+import { canFollow } from '../../storage/disk/transaction-chain.js';
+import type { SubtreeStep } from '../../storage/tree/group-deletions.js';
+
+/** Transactions of which none is missing. */
+interface LoggedRange {
+  readonly first: TransactionMark;
+  readonly last: bigint;
+}
+
+/** Both lists have the oldest first. */
+export interface SubtreeLog {
+  readonly steps: readonly SubtreeStep[];
+  readonly ranges: readonly LoggedRange[];
+}
+
+/** A disk whose logs can't be read. */
+export interface UnreadDisk {
+  readonly name: string;
+  readonly reason: string;
+}
+
+/** The search does not go on into older logs when it holds so many steps. */
+const maxSteps = 300_000;
+
+/** Reads the newest log first, and no older one once `isEnough`. Of a further disk, it reads only the logs that can add something. */
+export async function readSubtreeLog(
+  disks: readonly DiskFiles[],
+  top: string,
+  isEnough: (log: SubtreeLog) => boolean,
+): Promise<SubtreeLog & { readonly unread: readonly UnreadDisk[] }> {
+  let log: SubtreeLog = { steps: [], ranges: [] };
+  const unread: UnreadDisk[] = [];
+  for (const disk of disks) {
+    const files = newestFirst(disk.listing.files, 'log');
+    for (const [index, file] of files.entries()) {
+      const end = files[index - 1]?.zxid;
+      if (end !== undefined) {
+        if (log.ranges.some(({ first, last }) => first.zxid <= file.zxid && end <= last)) continue;
+        const isOlder = end <= (log.ranges[0]?.first.zxid ?? 0n);
+        if (isOlder && (log.steps.length > maxSteps || isEnough(log))) break;
+      }
+      const further = await readLog(disk, file, top).catch(unknownBecause);
+      if ('reason' in further) {
+        unread.push({ name: disk.name, reason: further.reason });
+        break;
+      }
+      log = joined(log, further);
+    }
+  }
+  return { ...log, unread };
+}
+
+function joined(known: SubtreeLog, further: SubtreeLog): SubtreeLog {
+  const ranges: LoggedRange[] = [];
+  for (const range of [...known.ranges, ...further.ranges].toSorted((one, other) =>
+    Number(one.first.zxid - other.first.zxid),
+  )) {
+    const previous = ranges.at(-1);
+    if (
+      previous === undefined ||
+      (range.first.zxid > previous.last && !canFollow(previous.last, range.first.zxid))
+    )
+      ranges.push(range);
+    else if (range.last > previous.last) ranges[ranges.length - 1] = { ...previous, last: range.last };
+  }
+  const steps = [...further.steps, ...known.steps]
+    .toSorted((one, other) => Number(one.zxid - other.zxid))
+    .filter(({ zxid }, index, all) => zxid !== all[index - 1]?.zxid);
+  return { steps, ranges };
+}
+
+async function readLog({ open }: DiskFiles, file: DiskFile, top: string): Promise<SubtreeLog> {
+  const steps: SubtreeStep[] = [];
+  const ranges: { readonly first: TransactionMark; last: bigint }[] = [];
+  const below = top === '/' ? top : `${top}/`;
+  await forEachRecord(new ByteWindow(open(file, 'all')), (content) => {
+    const mark = markIn(content);
+    const range = ranges.at(-1);
+    if (mark.zxid <= (range?.last ?? 0n)) return;
+    if (range !== undefined && canFollow(range.last, mark.zxid)) range.last = mark.zxid;
+    else ranges.push({ first: mark, last: mark.zxid });
+    const changes = operationsIn(content).filter(({ path }) => path === top || path.startsWith(below));
+    if (changes.length === 0) return;
+    // A `multi` can create and delete one path several times. The last of these stays.
+    const ofNames = changes.filter(({ kind }) => kind === 'create' || kind === 'delete');
+    const lasting = [...new Map(ofNames.map((one) => [one.path, one])).values()];
+    steps.push({
+      zxid: mark.zxid,
+      at: mark.at,
+      session: sessionIn(content),
+      created: lasting.flatMap((one) =>
+        one.kind === 'create' ? [{ path: one.path, isEphemeral: one.life === 'ephemeral' }] : [],
+      ),
+      deleted: lasting.filter(({ kind }) => kind === 'delete').map(({ path }) => path),
+    });
+  });
+  return { steps, ranges };
+}

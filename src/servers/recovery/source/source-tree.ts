@@ -1,0 +1,32 @@
+// Reads the tree of a source, once for the plan and the run.
+
+import { ownNode } from '../../../clients/zookeeper/access.js';
+import { isUsable } from '../../../planner/recovery/choose-disk.js';
+import { type DiskContent, partBytes } from '../../storage/disk/disk-content.js';
+import type { DiskFiles } from '../../storage/disk/disk-files.js';
+import { countingOpen, type DiskUnknown, readingProgress } from '../../storage/disk/read-disk.js';
+import { readTree, type Tree } from '../../storage/tree/read-tree.js';
+import { loginPaths } from '../../checks/security/check-login.js';
+import type { ReadingHosts } from './read-sources.js';
+
+/** The last reading. A server only appends to its files, so the same parts with the same last transaction have the same tree. */
+let known: { readonly key: string; readonly tree: Tree } | null = null;
+
+/** `withDigest` takes about twice as long. Read-only; never throws because of a host or a file. */
+export async function sourceTree(
+  { cluster, say }: ReadingHosts,
+  { at, needed, disk, digest }: DiskContent & { readonly at: DiskFiles },
+  withDigest: boolean,
+): Promise<Tree | DiskUnknown> {
+  const questions = {
+    digest: withDigest && digest !== null,
+    aclPaths: loginPaths(ownNode({ node: cluster.security?.node })),
+  };
+  const parts = needed.map(({ file, from, to }) => [file.name, file.identity, from, to]);
+  const key = JSON.stringify([at.name, parts, isUsable(disk) && disk.last, digest, questions]);
+  if (known?.key === key) return known.tree;
+  const open = countingOpen(at, readingProgress(`${at.name}: read the znodes in`, partBytes(needed), say));
+  const tree = await readTree(open, needed, questions);
+  known = tree.kind === 'tree' ? { key, tree } : null;
+  return tree;
+}

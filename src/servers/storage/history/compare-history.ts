@@ -1,0 +1,237 @@
+// Does the served history contain the transactions of this disk? `status`, runs, `recover` and the pruning of backups all
+// ask here. Read-only. docs/internals/decisions.md has the reasons.
+//
+// 1. A disk that is ahead of the leader has another history.
+// 2. The last transaction of each stretch of its logs must be in the logs of a serving member.
+// 3. If the served history has skipped it, the skipped transactions decide: see skipped-writes.ts.
+// 4. The stretches must account for all other files: see snapshot-only-writes.ts.
+
+import { countWords } from '../../../model/wording.js';
+import { isEmptyTree } from '../disk/disk-content.js';
+import { type DiskFiles, newestFirst, zxidText } from '../disk/disk-files.js';
+import type { TransactionMark, RecordRun } from '../formats/log-format.js';
+import { lastLogged } from '../disk/last-transaction.js';
+import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
+import { counterOf } from '../disk/transaction-chain.js';
+import { findTransaction, type Skipped, mayBePurgedBefore } from './find-transaction.js';
+import type { ServedHistory } from './ensemble-history.js';
+import { skippedWrites } from './skipped-writes.js';
+import { type LogOutline, outlineOf, type Stretch } from './log-segments.js';
+import { visitRecords, markWords } from '../disk/log-records.js';
+import { type HistoryAnswer, type NotContained, notContained } from './comparison-result.js';
+import { doubtsAboutOtherFiles } from './snapshot-only-writes.js';
+
+export interface HistoryQuestion {
+  readonly disk: DiskFiles;
+  /** Called after the disk was read. A member that copies the leader's data is then never ahead. */
+  readonly served: () => Promise<ServedHistory | DiskUnknown>;
+  /** A member that serves logs each transaction before the leader reports it. And `recover` compares last zxids itself. */
+  readonly mayBeAhead: boolean;
+  /**
+   * Only `all-logs` can answer `contained`. The others read all logs only after a sign of another history: `listing` in the
+   * first bytes of the logs, and `last-transaction` also in that transaction.
+   */
+  readonly depth: 'listing' | 'last-transaction' | 'all-logs';
+}
+
+const contained: HistoryAnswer = { kind: 'contained' };
+
+/** Never throws because of a host or a file. */
+export async function compareHistory(question: HistoryQuestion): Promise<HistoryAnswer> {
+  try {
+    return (
+      (question.depth === 'all-logs' ? null : await quickAnswer(question)) ?? (await fullAnswer(question))
+    );
+  } catch (error) {
+    return notContained('unread', `its files can't be read: ${unknownBecause(error).reason}`);
+  }
+}
+
+/** Null: there is a sign of another history. */
+async function quickAnswer(question: HistoryQuestion): Promise<NotContained | null> {
+  const { disk, depth } = question;
+  const last = depth === 'listing' ? null : await lastLogged(disk).catch(unknownBecause);
+  if (last !== null && 'kind' in last) return null;
+  const served = await historyToSearch(question, last);
+  if (served.kind !== 'served') return served;
+  if (disk.listing.logStarts.some((mark) => isSuspect(mark, served))) return null;
+  const lookup = last === null ? null : await findTransaction(served, last, 'logged');
+  if (lookup?.kind === 'differs' || lookup?.kind === 'skipped') return null;
+  return lookup?.kind === 'unread'
+    ? notContained('unread', lookup.reason)
+    : notContained('unknown', 'not all its logs were read');
+}
+
+async function fullAnswer(question: HistoryQuestion): Promise<HistoryAnswer> {
+  const { disk } = question;
+  const outline = await outlineOf(disk, newestFirst(disk.listing.files, 'log').toReversed());
+  const served = await historyToSearch(question, outline.stretches.at(-1)?.last ?? null);
+  if (served.kind !== 'served') return served;
+  const doubts: NotContained[] = [];
+  for (const stretch of outline.stretches.toReversed()) {
+    const answer = await stretchAnswer({ disk, served, outline }, stretch);
+    if (answer.kind !== 'contained') doubts.push(answer);
+    if (answer.kind === 'other-history') break;
+  }
+  if (doubts.at(-1)?.kind !== 'other-history')
+    doubts.push(
+      ...outline.flaws.map((flaw) => notContained('unread', flaw)),
+      ...(await doubtsAboutOtherFiles(disk, outline.stretches, served)),
+      ...served.unlisted.map((host) =>
+        notContained('unknown', `it was not compared with ${host}, whose disk can't be listed`),
+      ),
+    );
+  const [worst] = (['other-history', 'unconfirmed', 'unread', 'unknown'] as const).flatMap((kind) =>
+    doubts.filter((doubt) => doubt.kind === kind),
+  );
+  return worst === undefined ? contained : { ...worst, before: zxidBehind(worst.last, disk, outline) };
+}
+
+/** The served history, unless the answer is clear without a search in it. `last`: the newest transaction in the disk's logs. */
+async function historyToSearch(
+  question: HistoryQuestion,
+  last: TransactionMark | null,
+): Promise<ServedHistory | NotContained> {
+  const served = await question.served();
+  if (served.kind === 'unknown')
+    return notContained('unread', `it was not compared, because ${served.reason}`);
+  const ahead = question.mayBeAhead ? null : aheadWords(question.disk, last, served);
+  if (ahead !== null) return notContained('other-history', ahead, last);
+  return served.disks.length > 0
+    ? served
+    : notContained('unread', 'it was not compared, because the disk of no serving member can be read');
+}
+
+/** A higher `acceptedEpoch` alone does not count: such a member has no data that the others lack. */
+function aheadWords(
+  { listing }: DiskFiles,
+  last: TransactionMark | null,
+  served: ServedHistory,
+): string | null {
+  const newest = listing.files.reduce((most, { zxid }) => (zxid > most ? zxid : most), last?.zxid ?? 0n);
+  const epoch = Math.max(listing.currentEpoch, Number(newest >> 32n));
+  if (newest === 0n || (newest <= served.zxid && epoch <= (served.epoch ?? epoch))) return null;
+  const own = last?.zxid === newest ? markWords(last) : zxidText(newest);
+  return `it has epoch ${epoch} and the transaction ${own}, but ${served.name} has only ${served.epoch === null ? '' : `epoch ${served.epoch} and `}zxid ${zxidText(served.zxid)}`;
+}
+
+/** Whether a serving member seems to have begun anew after this transaction. A clock that was set back looks the same. */
+function isSuspect(mark: TransactionMark, { disks }: ServedHistory): boolean {
+  return disks.some(({ listing: { files, logStarts } }) => {
+    if (logStarts.some(({ zxid, at }) => zxid <= mark.zxid && at > mark.at)) return true;
+    const oldestLog = newestFirst(files, 'log').at(-1)?.zxid;
+    if (oldestLog === undefined) return files.every(isEmptyTree);
+    if (oldestLog <= mark.zxid || counterOf(oldestLog) !== 1n || mayBePurgedBefore(files, oldestLog))
+      return false;
+    return files.every((file) => file.zxid >= oldestLog || isEmptyTree(file));
+  });
+}
+
+interface Comparison {
+  readonly disk: DiskFiles;
+  readonly served: ServedHistory;
+  readonly outline: LogOutline;
+}
+
+/** Each costs a command on each serving member. */
+const maxSuspectRuns = 20;
+
+/**
+ * A stretch can end in the served history, and begin in another one. Example: zk1 has 0x100000064 and joins members that
+ * began anew. Their leader takes that zxid for its own, and sends only the transactions after it.
+ */
+async function stretchAnswer(comparison: Comparison, { last, runs }: Stretch): Promise<HistoryAnswer> {
+  const ofEnd = await transactionAnswer(comparison, last);
+  if (ofEnd.kind === 'other-history') return ofEnd;
+  const suspects = runs.filter(({ first }) => isSuspect(first, comparison.served));
+  for (const run of suspects.toReversed().slice(0, maxSuspectRuns)) {
+    const answer = await transactionAnswer(comparison, run.first);
+    if (answer.kind === 'unread') return { ...answer, last: run.last };
+    if (answer.kind === 'other-history') return { ...answer, last: await lastOfOwnHistory(comparison, run) };
+  }
+  return ofEnd;
+}
+
+/** A server that has joined without a restart goes on in the same log. Its own history ends where the time of the other one begins. */
+async function lastOfOwnHistory(
+  { disk, served }: Comparison,
+  { first, last }: RecordRun,
+): Promise<TransactionMark> {
+  const ofFirst = await findTransaction(served, first, 'logged');
+  if (ofFirst.kind !== 'differs' || (await findTransaction(served, last, 'logged')).kind !== 'found')
+    return last;
+  let own = first;
+  await visitRecords(disk, first.zxid, ({ zxid, at }) => {
+    if (zxid > first.zxid && at >= ofFirst.other.at) return 'stop';
+    own = { zxid, at };
+    return 'next';
+  });
+  return own;
+}
+
+async function transactionAnswer(comparison: Comparison, mark: TransactionMark): Promise<HistoryAnswer> {
+  const lookup = await findTransaction(comparison.served, mark, 'served');
+  switch (lookup.kind) {
+    case 'found':
+      return contained;
+    case 'differs':
+      return notContained(
+        'other-history',
+        `it has the transaction ${markWords(mark)}, but ${lookup.host} has another one with that zxid: ${markWords(lookup.other)}`,
+        mark,
+      );
+    case 'skipped':
+      return skippedAnswer(comparison, mark, lookup);
+    case 'no-log':
+      return notContained(
+        'unknown',
+        `the logs of the serving members do not show whether they have its transaction ${markWords(mark)}`,
+        mark,
+      );
+    case 'unread':
+      return notContained('unread', lookup.reason, mark);
+  }
+}
+
+async function skippedAnswer(
+  comparison: Comparison,
+  mark: TransactionMark,
+  skipped: Skipped,
+): Promise<HistoryAnswer> {
+  const { disk, served, outline } = comparison;
+  const { shared, writes, areAcknowledged } = await skippedWrites(disk, skipped, served.ownNode);
+  const lacking = `it has ${countWords(skippedCount(outline, skipped), 'transaction')} up to ${markWords(mark)} that ${skipped.host} lacks`;
+  if (areAcknowledged) {
+    const anew = counterOf(skipped.after) === 0n && shared === null ? `: ${skipped.host} has begun anew` : '';
+    return notContained('other-history', `${lacking}${anew}`, mark);
+  }
+  const ofShared =
+    shared === null ? notContained('unknown', lacking) : await transactionAnswer(comparison, shared);
+  if (writes > 0 && ofShared.kind !== 'other-history')
+    return notContained(
+      'unconfirmed',
+      `${lacking}. A crash of the leader leaves such transactions, for which no client got an answer`,
+      mark,
+    );
+  return ofShared.kind === 'contained' ? contained : { ...ofShared, last: mark };
+}
+
+function skippedCount({ stretches }: LogOutline, { after, next }: Skipped): number {
+  return stretches
+    .flatMap(({ runs }) => runs)
+    .filter(({ first, last }) => last.zxid > after && first.zxid < next)
+    .reduce(
+      (sum, { first, last }) => sum + Number(last.zxid - (first.zxid > after ? first.zxid - 1n : after)),
+      0,
+    );
+}
+
+/** The zxid after `last`, if the disk has anything later. */
+function zxidBehind(
+  last: TransactionMark | null,
+  { listing }: DiskFiles,
+  { stretches }: LogOutline,
+): string | null {
+  const later = [...listing.files, ...stretches.map((stretch) => stretch.last)];
+  return last !== null && later.some(({ zxid }) => zxid > last.zxid) ? zxidText(last.zxid + 1n) : null;
+}

@@ -1,0 +1,80 @@
+// Finds the members that serve, and lists their disks.
+
+import { type ClientReach, ownNode } from '../../../clients/zookeeper/access.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
+import type { Address } from '../../../model/ensemble.js';
+import type { ServiceObservation } from '../../../model/server-report.js';
+import type { DiskFiles } from '../disk/disk-files.js';
+import { type DiskOwner, hostDisk, type HostDisk } from '../disk/host-disk.js';
+import type { DiskUnknown } from '../disk/read-disk.js';
+import type { HostReach } from '../../host/run-script.js';
+
+/** How a platform reaches the servers and disks of its members. */
+export interface DiskSite extends HostReach {
+  readonly reach: ClientReach;
+  readonly observeService: (address: Address) => Promise<ServiceObservation>;
+  /** Undefined: no command can reach that host. */
+  readonly ownerOf: (address: Address) => DiskOwner | undefined;
+  /** Whether the platform has `succession recover`. */
+  readonly canRecover: boolean;
+  /** Waits for an earlier script or `--while-stopped` on that host. A failure says how to end it. */
+  readonly awaitIdle?: (address: Address) => Promise<Outcome | undefined>;
+  /** What the operator types before a command for this member. Absent: the operator logs in. */
+  readonly commandPrefix?: ((address: Address) => string) | undefined;
+}
+
+/** What the ensemble serves, or will serve after a recovery. */
+export interface ServedHistory<Files extends DiskFiles = DiskFiles> {
+  readonly kind: 'served';
+  /** `the leader zk2`, `the disk of zk2`. */
+  readonly name: string;
+  /** Null for a standalone server. */
+  readonly epoch: number | null;
+  readonly zxid: bigint;
+  /** The disks that have this history. They were listed after `zxid` was read. */
+  readonly disks: readonly Files[];
+  /** The serving voters whose disks were not listed. One of them can have another transaction under the same zxid. */
+  readonly unlisted: readonly Address[];
+  /** The parent of Succession's own znodes. */
+  readonly ownNode: string;
+}
+
+/** The one leader, or the server of an ensemble of one. A member of a larger one that runs standalone serves nobody's history. */
+export function servingLeader(services: readonly ServiceObservation[]): ServiceObservation | undefined {
+  const leaders = services.filter(
+    ({ mode }) => mode === 'leader' || (mode === 'standalone' && services.length === 1),
+  );
+  return leaders.length === 1 ? leaders[0] : undefined;
+}
+
+/** A follower proves that there is a leader. */
+export function isLeaderSilent(services: readonly ServiceObservation[]): boolean {
+  const modes = new Set(services.map(({ mode }) => mode));
+  return modes.has('follower') && !modes.has('leader') && services.some(({ port }) => port === 'silent');
+}
+
+/** Read-only; never throws. */
+export async function readServedHistory(
+  site: DiskSite,
+  members: readonly Address[],
+): Promise<ServedHistory<HostDisk> | DiskUnknown> {
+  const first = await Promise.all(members.map(site.observeService));
+  const services = isLeaderSilent(first) ? await Promise.all(members.map(site.observeService)) : first;
+  const leader = servingLeader(services);
+  if (leader?.zxid == null) return { kind: 'unknown', reason: 'no single leader answers' };
+  const voters = [leader, ...services.filter(({ mode }) => mode === 'follower')];
+  const owners = voters.flatMap(({ address }) => site.ownerOf(address) ?? []);
+  const answers = await Promise.all(owners.map((owner) => hostDisk(site, owner)));
+  const disks = answers.filter((disk) => disk.kind === 'listed');
+  return {
+    kind: 'served',
+    name: `the leader ${leader.address}`,
+    epoch: leader.mode === 'leader' ? leader.epoch : null,
+    zxid: BigInt(leader.zxid),
+    disks,
+    unlisted: voters
+      .map(({ address }) => address)
+      .filter((address) => disks.every(({ name }) => name !== address)),
+    ownNode: ownNode(site.reach),
+  };
+}

@@ -1,0 +1,129 @@
+// Comes before each action that empties a disk or starts a stopped server: asks for the fate of its files, keeps them if
+// need be, and journals where they are.
+
+import type { Action } from '../../../engine/contract/action.js';
+import type { DiskUse, RunDisks } from '../../../engine/contract/kept-disk.js';
+import { failed } from '../../../engine/contract/outcome.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
+import { shellFile } from '../../../remote/shell-file.js';
+import type { DiskSite } from '../history/ensemble-history.js';
+import { runHostScript } from '../../host/run-script.js';
+import { type DiskFate, diskFate, type DiskInStep, fateOfDoubt } from './decide-retention.js';
+import { setAsideLibrary } from './keep-or-delete.js';
+
+const keepFilesFile = shellFile(new URL('./shell/keep-files.sh', import.meta.url), [
+  'disk',
+  'how',
+  'given_up',
+]);
+
+/** Null: the action leaves the snapshots and logs of a member alone. `discard-seed` asks by itself, after the seed's stop. */
+function diskUseOf(action: Action): DiskUse | null {
+  switch (action.kind) {
+    case 'seed':
+    case 'install':
+    case 'install-moved':
+    case 'join':
+      return ({ wipe: 'empty', keep: 'start', refuse: null } as const)[action.leftovers];
+    case 'start':
+    case 'switch-list':
+    case 'restart':
+    case 'upgrade':
+    case 'reboot':
+      return 'start';
+    case 'stop':
+    case 'retire':
+    case 'fence':
+    case 'seed-beside':
+    case 'seed-moving':
+    case 'discard-seed':
+    case 'move':
+    case 'write-list':
+    case 'add-voter':
+    case 'remove-voter':
+    case 'change-observers':
+      return null;
+  }
+}
+
+/**
+ * Calls `act` unless the disk forbids the action. `freed` is for `empty_disk` of keep-or-delete.sh. Without `disks` it is empty,
+ * so the files are kept.
+ */
+export async function guardDisk(
+  site: DiskSite,
+  action: Action,
+  disks: RunDisks | undefined,
+  act: (freed: string) => Promise<Outcome>,
+): Promise<Outcome> {
+  const step = disks && (await diskInDanger(site, action, disks));
+  if (!step) return act('');
+  const decided = await diskFate(site, step, disks);
+  const idle = decided.kind === 'keep' ? await site.awaitIdle?.(action.address) : undefined;
+  if (idle !== undefined && idle.kind !== 'done') return idle;
+  const fate = decided.kind === 'keep' ? await keepFiles(site, step, decided) : decided;
+  const actAfter = async (freed: string, evidence: string): Promise<Outcome> => {
+    const outcome = await act(freed);
+    return { ...outcome, evidence: [evidence, ...outcome.evidence] };
+  };
+  switch (fate.kind) {
+    case 'nothing-to-keep':
+      return act('');
+    case 'contained':
+      return actAfter(fate.name, 'its disk has no write that the ensemble lacks');
+    case 'given-up':
+      return actAfter(fate.name, `--give-up-disk: ${fate.reason}`);
+    case 'keep':
+      await disks.record(fate.kept);
+      return act('');
+    case 'needs-consent':
+    case 'refused':
+      return failed(fate.reason, fate.remedy);
+    case 'unread':
+      return { ...fate, kind: 'unknown', evidence: [] };
+  }
+}
+
+/**
+ * Null: the action needs no look at the disk. A member that serves needs one before its restart only if the operator has
+ * given it up: its old logs have another history, and autopurge runs at each start.
+ */
+export async function diskInDanger(
+  site: DiskSite,
+  action: Action,
+  { served, givenUp }: RunDisks,
+): Promise<DiskInStep | null> {
+  const { address } = action;
+  const [use, owner] = [diskUseOf(action), site.ownerOf(address)];
+  if (use === null || owner === undefined) return null;
+  const isUsualStart = use === 'start' && !givenUp.includes(address);
+  if (isUsualStart && served.includes(address)) return null;
+  const serves = (await site.observeService(address)).mode !== null;
+  if (isUsualStart && serves) return null;
+  return { owner, use, serves, stamp: use === 'empty' && 'stamp' in action ? action.stamp : undefined };
+}
+
+/** Returns `fate` if the files are kept now. */
+async function keepFiles(
+  site: DiskSite,
+  { owner, use }: DiskInStep,
+  fate: Extract<DiskFate, { readonly kind: 'keep' }>,
+): Promise<DiskFate> {
+  const { kept, givenUp } = fate;
+  const inputs = { disk: kept.name, how: use === 'empty' ? 'link' : 'copy', given_up: givenUp };
+  // Two minutes, and 10 MB/s.
+  const timeoutMs = 120_000 + kept.bytes / 10_000;
+  const answer = await runHostScript(site, owner.dial, owner.script(setAsideLibrary, keepFilesFile(inputs)), {
+    timeoutMs,
+  });
+  if (answer.kind === 'answered') return fate;
+  const { address } = owner;
+  if (!answer.ran) return { kind: 'unread', reason: answer.reason, remedy: `let commands reach ${address}` };
+  // A quota or a lack of inodes does not show in the free space.
+  if (/No space left|quota exceeded/i.test(answer.reason)) return fateOfDoubt(kept, givenUp, answer.reason);
+  return {
+    kind: 'refused',
+    reason: `its disk can have the only copy of a write, and its files can't be kept: ${answer.reason}`,
+    remedy: `let Succession's account read and write the data folders of ${address}`,
+  };
+}
