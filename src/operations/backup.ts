@@ -66,7 +66,7 @@ async function copyCluster(
   } as const;
   // Other users of the library do not load the code for tar.
   const { takeBackup } = await import('../servers/backup/create/take-backup.js');
-  const end = await takeBackup({ site: cluster.disks(signal), about, output, say, warn });
+  const end = await takeBackup({ access: cluster.disks(signal), about, output, say, warn });
   if (end.kind !== 'written') {
     refuseIfAborted(signal);
     const [fault, ...remedy] = noBackupWords(end, spell({ kind: 'status' }, named));

@@ -4,8 +4,8 @@ import * as z from 'zod';
 import { shellWord } from '../model/shell-word.js';
 import type { BackupVerification } from '../output/recovery/backup-verification.js';
 import { isUsable } from '../planner/recovery/choose-disk.js';
-import { type BroughtDisk, type BroughtStream, broughtDisk } from '../servers/backup/open/local-backup.js';
-import { readZnodeHistory } from '../servers/backup/open/find-znode-count-drop.js';
+import { type LocalBackup, type BackupStream, openLocalBackup } from '../servers/backup/open/local-backup.js';
+import { findZnodeCountDrop } from '../servers/backup/open/find-znode-count-drop.js';
 import { type DiskContent, partBytes } from '../servers/storage/disk/disk-content.js';
 import {
   countingOpen,
@@ -56,9 +56,9 @@ export function verifyBackup(
 
 async function judge(
   { signal, say }: OperationContext,
-  file: string | BroughtStream,
+  file: string | BackupStream,
 ): Promise<Omit<BackupVerification, 'schema' | 'file'>> {
-  const files = await broughtDisk(file, signal, say);
+  const files = await openLocalBackup(file, signal, say);
   refuseIfAborted(signal);
   if (files.kind === 'unknown') {
     const { reason, remedy, fault } = files;
@@ -93,7 +93,7 @@ async function judge(
 
 /** `path`: null for a stream. */
 async function znodeFacts(
-  files: BroughtDisk,
+  files: LocalBackup,
   content: DiskContent,
   path: string | null,
   say: OperationContext['say'],
@@ -102,7 +102,7 @@ async function znodeFacts(
   const tree = await readTree(countingOpen(files, onBytes), content.needed);
   if (tree.kind === 'unknown') return { warnings: [uncountedWarning(tree.reason)] };
   const { znodes } = tree;
-  const history = await readZnodeHistory(files, content, say);
+  const history = await findZnodeCountDrop(files, content, say);
   if ('reason' in history)
     return {
       znodes,

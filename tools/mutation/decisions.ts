@@ -25,7 +25,7 @@ export const decisions: readonly Decision[] = [
         'historyToSearch',
         'aheadWords',
         'isSuspect',
-        'stretchAnswer',
+        'compareSegment',
         'lastOfOwnHistory',
         'transactionAnswer',
         'skippedAnswer',
@@ -116,10 +116,14 @@ export const decisions: readonly Decision[] = [
         'withoutLogs',
         'namedDisk',
         'findBackup',
-        'findBrought',
+        'findLocalBackup',
       ],
       'servers/recovery/source/find-point-in-time.ts': ['cutBestCandidate'],
-      'servers/recovery/source/missing-transactions.ts': ['findPassedOver', 'historyOn', 'passedOverBackups'],
+      'servers/recovery/source/missing-transactions.ts': [
+        'findMissingTransactions',
+        'historyOn',
+        'passedOverBackups',
+      ],
     },
     tests: ['planner/recovery/choose-disk.test.ts', 'servers/recovery/source/find-source.test.ts'],
   },
@@ -146,7 +150,12 @@ export const decisions: readonly Decision[] = [
     name: 'cut',
     floor: 71,
     code: {
-      'servers/recovery/point-in-time/truncate-disk.ts': ['cutDisk', 'startBefore', 'isSkipped', 'endsAtCut'],
+      'servers/recovery/point-in-time/truncate-disk.ts': [
+        'truncateDisk',
+        'startBefore',
+        'isSkipped',
+        'endsAtCut',
+      ],
       'servers/storage/disk/disk-before-zxid.ts': 'all',
       'servers/recovery/point-in-time/find-time.ts': 'all',
       'servers/recovery/point-in-time/snapshot-span.ts': 'all',
@@ -163,7 +172,7 @@ export const decisions: readonly Decision[] = [
     tests: ['servers/recovery/point-in-time/choose-deletion.test.ts'],
   },
   {
-    name: 'brought',
+    name: 'local-backup',
     floor: 84,
     code: {
       'servers/backup/open/check-manifest.ts': 'all',

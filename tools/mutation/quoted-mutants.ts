@@ -55,8 +55,8 @@ export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = 
       'servers/storage/retention/keep-before-change.ts': [
         ["keep: 'start'", 'keep: null'],
         [
-          "await disks.record(fate.kept);\n      return act('');",
-          'await disks.record(fate.kept);\n      return act(fate.kept.name);',
+          "await disks.record(decision.kept);\n      return act('');",
+          'await disks.record(decision.kept);\n      return act(decision.kept.name);',
         ],
       ],
     }),

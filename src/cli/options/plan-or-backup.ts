@@ -7,7 +7,7 @@ import { decodedText } from '../../cluster-file/decoded-text.js';
 import type { Input } from '../../operations/planning/plan-file.js';
 import { badInput, ProblemError } from '../../operations/problem.js';
 import type { VerifyBackupOptions } from '../../operations/verify-backup.js';
-import { withForm } from '../../servers/backup/open/detect-format.js';
+import { withFormat } from '../../servers/backup/open/detect-format.js';
 
 type PlanOrBackup =
   | { readonly kind: 'plan'; readonly plan: Input }
@@ -27,7 +27,7 @@ export async function planOrBackup(file: string): Promise<PlanOrBackup> {
       );
     const isPipe = stats?.isFile() !== true;
     const stream = file === '-' ? process.stdin : createReadStream(file);
-    const { form, chunks } = await withForm(stream);
+    const { form, chunks } = await withFormat(stream);
     const isBackup = form !== 'unknown' && form !== 'empty';
     if (form === 'empty' && byName.kind === 'plan')
       throw badInput(

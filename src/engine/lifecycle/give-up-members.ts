@@ -31,7 +31,7 @@ import { hostUnknown } from '../observe/state-failures.js';
 import { proveRest } from '../run/prove-rest.js';
 import { commandToResume, returnObstacle } from './rollback-obstacle.js';
 import { planRollback } from './undo-stage.js';
-import { lastResorts, withWaysOn } from '../loop/next-commands.js';
+import { lastResorts, withNextCommands } from '../loop/next-commands.js';
 
 type ReviewPorts = Omit<ObservePorts, 'log'>;
 
@@ -65,7 +65,7 @@ export async function reviewLosses(
   if (wrong) return { kind: 'refused', failure: wrong };
   const stage = currentStage(before);
   if (stage === undefined || !hasChangedCluster(before))
-    return { kind: 'refused', failure: await withWaysOn(ports, before, nothingChanged(before)) };
+    return { kind: 'refused', failure: await withNextCommands(ports, before, nothingChanged(before)) };
   const declared = { members, stage: stage.number, acceptsOutage: false };
   const rest = await restWithout(ports, withMembersGivenUp(before, declared), direction);
   if (rest.kind === 'refused')
@@ -136,7 +136,7 @@ async function withOtherWays(
 ): Promise<Failure> {
   const bare = { ...failure, commands: [] };
   if (failure.code !== 'no-schedule' && failure.code !== 'refuted' && failure.code !== 'no-way-back') {
-    const further = await withWaysOn(ports, state, bare, members);
+    const further = await withNextCommands(ports, state, bare, members);
     if ((further.commands ?? []).length > 0) return further;
   }
   const other = direction === 'resume' ? 'rollback' : 'resume';

@@ -16,7 +16,7 @@ import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { type Run, recordEnd, type RunEnd, type RunLog } from '../run/run.js';
 import { execute } from '../loop/run-plan.js';
-import { withWaysOn } from '../loop/next-commands.js';
+import { withNextCommands } from '../loop/next-commands.js';
 import type { Failure } from '../contract/failure.js';
 import { heldLock, released, resumeWithoutQuorum, unanswered } from '../lock/held-lock.js';
 import type {
@@ -264,7 +264,7 @@ async function checkAgain(ports: RunPorts, folder: RunFolder, state: RunState): 
   });
   if (unexpected.kind === 'passed') return null;
   if (unexpected.kind === 'refused')
-    return { kind: 'refused', failure: await withWaysOn(ports, state, unexpected.failure) };
+    return { kind: 'refused', failure: await withNextCommands(ports, state, unexpected.failure) };
   const { journal, log } = await openLog(ports, folder.journal, state);
   return withJournalClosed(journal, async () => {
     await log.append({ kind: 'run-resumed', ...aboutProcess(ports) });
@@ -298,7 +298,7 @@ export async function rollbackRun(ports: RunPorts, folder: RunFolder): Promise<L
     if (rollback.kind === 'nothing-to-undo') return (await removeSeeds(run, [])) ?? rollback;
     const refused = async (failure: Failure): Promise<LifecycleEnd> => ({
       kind: 'refused',
-      failure: await withWaysOn(run, state, failure),
+      failure: await withNextCommands(run, state, failure),
     });
     if (rollback.kind === 'refused') return refused(rollback.failure);
     const { stage, copies } = rollback;
@@ -351,7 +351,7 @@ async function stopWrongStart(
   const { journal, log } = await openLog(ports, folder.journal, before);
   return withJournalClosed(journal, async () => {
     await log.append({ kind: 'run-resumed', ...aboutProcess(ports) });
-    return stopBeforeLock(log, await withWaysOn(ports, log.state(), failure));
+    return stopBeforeLock(log, await withNextCommands(ports, log.state(), failure));
   });
 }
 
@@ -398,7 +398,7 @@ async function retakeLock(
   if (taken.kind === 'unknown') {
     const verdict = resumeWithoutQuorum(isForced, mark, before, taken);
     if (verdict.kind === 'refused')
-      return { ...verdict, failure: await withWaysOn(ports, before, verdict.failure) };
+      return { ...verdict, failure: await withNextCommands(ports, before, verdict.failure) };
   }
   // Another process can have gone on with this run and deleted the probe's nodes, so the ledger in this folder would report
   // lost writes. After a verification the ledger stays: writes that are known to be lost must not be forgotten.

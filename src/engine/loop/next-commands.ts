@@ -49,7 +49,7 @@ const needingPerson: readonly FailureCode[] = [
  * The failure with the commands for the case that the members which do not serve now can't be repaired. `named`: members that
  * the operator has given up already. Read-only.
  */
-export async function withWaysOn(
+export async function withNextCommands(
   { platform, signal }: Pick<ObservePorts, 'platform' | 'signal'>,
   state: RunState,
   failure: Failure,

@@ -29,7 +29,7 @@ import { emptyMemory, type Memory } from './memory.js';
 import { beginsWithCopy, checkDuringLastGate, prepareDuringFirstGate } from './overlap.js';
 import { runStage } from './run-stage.js';
 import { watchingDependent } from './watch-dependent.js';
-import { withWaysOn } from './next-commands.js';
+import { withNextCommands } from './next-commands.js';
 import { withFormerMachine } from '../observe/move-state.js';
 import { stopWrongServers } from './stop-wrong-servers.js';
 
@@ -51,7 +51,7 @@ async function runToEnd(run: Run, memory: Memory): Promise<RunEnd> {
   if (end.kind === 'finished' || end.kind === 'lock-lost') return end;
   if (end.kind === 'paused')
     return recordEnd(run, { ...end, reason: end.reason + commandNote(run.log.state()) });
-  return recordEnd(run, { ...end, failure: await withWaysOn(run, run.log.state(), end.failure) });
+  return recordEnd(run, { ...end, failure: await withNextCommands(run, run.log.state(), end.failure) });
 }
 
 /** To end the operator's command could break a package manager, so a run that stops at once leaves it running. */

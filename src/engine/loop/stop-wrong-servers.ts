@@ -65,7 +65,7 @@ export async function stopWrongServers(
   return { ...failureAfter(stopped, stage, noticed), commands: rebuilds(stopped, state, stage) };
 }
 
-/** `withWaysOn` puts the commands that end the run before this one. A recovery offers another recovery instead. */
+/** `withNextCommands` puts the commands that end the run before this one. A recovery offers another recovery instead. */
 function rebuilds(stopped: readonly Stopped[], state: RunState, stage: Stage): readonly OfferedCommand[] {
   const present = addressesIn(stage.from, state.observers);
   const hosts = stopped.flatMap(({ address, isApart }) =>

@@ -82,7 +82,7 @@ export async function withTemplateCause(
   };
 }
 
-/** `apply --rebuild` is refused while this run holds the lock. `withWaysOn` offers the commands in their order. */
+/** `apply --rebuild` is refused while this run holds the lock. `withNextCommands` offers the commands in their order. */
 export function correctionOf(finding: MemberFinding): string {
   return needsRebuild(finding)
     ? `the server on ${finding.host} can't serve with its present data. It needs a rebuild: a new copy of the data from the other members`

@@ -6,7 +6,7 @@ import { compact } from '../../model/compact.js';
 import { shellWord } from '../../model/shell-word.js';
 import { capital } from '../../model/wording.js';
 import type { TakenBackup } from '../../servers/backup/create/take-backup.js';
-import { fallWords, type ZnodeFall } from '../../servers/backup/create/znode-count-drop.js';
+import { formatZnodeDrop, type ZnodeFall } from '../../servers/backup/create/znode-count-drop.js';
 
 /** `file`: null for a stream. `clusterFile`: empty if the operator has named none. */
 export function backupWarnings(
@@ -46,7 +46,7 @@ export function uncountedWarning(reason: string): string {
 }
 
 export function fallWarning(fall: ZnodeFall): string {
-  return `In this archive, ${fallWords(fall)}. If that was a mistake, keep your older archives.`;
+  return `In this archive, ${formatZnodeDrop(fall)}. If that was a mistake, keep your older archives.`;
 }
 
 /** `source`: the options with which `recover` reads the archive. */

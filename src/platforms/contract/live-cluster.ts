@@ -18,7 +18,7 @@ import type { Checklist } from './checklist.js';
 import type { Transport } from '../../remote/transport.js';
 import type { ServerPlace } from '../../cluster-file/cluster-identity.js';
 import type { NotifySettings } from '../../cluster-file/cluster-keys.js';
-import type { DiskSite } from '../../servers/storage/history/ensemble-history.js';
+import type { DiskAccess } from '../../servers/storage/disk-access.js';
 import type { ClusterAgents, EarlierRuns } from './cluster-agents.js';
 import type { AddressAudit } from './address-audit.js';
 import type {
@@ -73,7 +73,7 @@ export interface LiveCluster {
   /** For the lock and the write probe. */
   readonly reach: ClientReach;
   /** Reaches the running members and their disks, for a backup. */
-  readonly disks: (signal: AbortSignal) => DiskSite;
+  readonly disks: (signal: AbortSignal) => DiskAccess;
   /** `plan`: the one whose steps the platform checks or takes. */
   platformFor(observers: readonly KnownObserver[], plan?: Plan): Platform;
   /** The tasks around the stages of a plan. */

@@ -29,16 +29,16 @@ import { withNewConfiguration } from './tasks/restart/read-change.js';
 import { serviceFindings } from './observe/services/service-findings.js';
 import { serviceStatus } from './observe/services/service-status.js';
 import { clusterVersion } from './versions.js';
-import { lineForHost } from '../../servers/host/connections/command-line-for-host.js';
+import { commandLineForHost } from '../../servers/host/connections/command-line-for-host.js';
 import { connectorOver } from '../../servers/host/connections/cluster-connector.js';
 import type { Transport } from '../../remote/transport.js';
 import { clientPort } from './master-ports.js';
-import type { DiskSite } from '../../servers/storage/history/ensemble-history.js';
-import { guardDisk } from '../../servers/storage/retention/keep-before-change.js';
+import type { DiskAccess } from '../../servers/storage/disk-access.js';
+import { keepDiskIfNeeded } from '../../servers/storage/retention/keep-before-change.js';
 import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { recoveryTasks } from '../../servers/recovery/recovery-tasks.js';
-import { masterRecoverySite } from './recovery/master-driver.js';
+import { masterDriver } from './recovery/master-driver.js';
 import { canRecoverMasters, surveyMasters } from './recovery/survey-masters.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
@@ -93,18 +93,18 @@ function liveDcos(cluster: DcosCluster, completeFile: string, transport: Transpo
     hosts: { listed: cluster.masters, others: 'allowed' },
     checklist: (plan) => dcosChecklist(cluster, plan),
     startLine: (address) =>
-      lineForHost({ transport: 'ssh', ssh: cluster.ssh }, address, 'systemctl start dcos-exhibitor'),
+      commandLineForHost({ transport: 'ssh', ssh: cluster.ssh }, address, 'systemctl start dcos-exhibitor'),
     membersKey: 'masters',
     notify: cluster.notify ?? null,
     reach: reachOver(transport),
-    disks: (signal) => masterSite({ cluster, transport }, signal),
+    disks: (signal) => masterDiskAccess({ cluster, transport }, signal),
     through: (wrap) => liveDcos(cluster, completeFile, wrap(transport)),
     platformFor: () => dcosPlatform({ cluster, transport }),
     runTasks: (plan) => {
       const recovery = recoveryOf(plan);
       if (recovery === null) return dcosTasks({ cluster, transport }, plan);
-      const site = masterRecoverySite({ cluster, transport }, live.platformFor([]), recovery);
-      const tasks = recoveryTasks(site, plan, recovery, live.settingsFor(plan).gateLimitMs);
+      const driver = masterDriver({ cluster, transport }, live.platformFor([]), recovery);
+      const tasks = recoveryTasks(driver, plan, recovery, live.settingsFor(plan).gateLimitMs);
       // Without a quorum, Mesos has no leader to ask.
       if (recovery.leaders.length === 0) return tasks;
       const access = mesosAccess({ cluster, transport });
@@ -145,7 +145,7 @@ function dcosServices({ cluster, transport }: DcosHosts): ClusterServices {
   };
 }
 
-function masterSite({ cluster, transport }: DcosHosts, signal: AbortSignal): DiskSite {
+function masterDiskAccess({ cluster, transport }: DcosHosts, signal: AbortSignal): DiskAccess {
   const reach = reachOver(transport);
   return {
     transport,
@@ -162,13 +162,13 @@ function dcosPlatform(hosts: DcosHosts): Platform {
   const version = clusterVersion(cluster);
   const mesos = mesosMasters(version, mesosAccess(hosts));
   const reach = reachOver(transport);
-  const siteFor = (signal: AbortSignal): DiskSite => masterSite(hosts, signal);
+  const siteFor = (signal: AbortSignal): DiskAccess => masterDiskAccess(hosts, signal);
   return {
     observeService: (address, signal) => siteFor(signal).observeService(address),
     observeHost: (address, signal) => observeMaster({ transport, signal }, address),
     examine: (request, signal) => examineMasters({ ...hosts, ...siteFor(signal) }, request),
     perform: (action, context) =>
-      guardDisk(siteFor(context.signal), action, context.disks, (freed) =>
+      keepDiskIfNeeded(siteFor(context.signal), action, context.disks, (freed) =>
         withShortcuts({ ...hosts, reach, mesos }, action, context, () =>
           withEmptyReplicaLast({ transport, signal: context.signal }, action, () =>
             performOnMaster(hosts, action, context, freed),

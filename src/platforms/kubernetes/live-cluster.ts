@@ -7,7 +7,7 @@ import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { readClients } from '../../servers/actions/clients/read-clients.js';
 import { sessionTasks } from '../../servers/actions/clients/session-tasks.js';
 import { readShortSessions } from '../../servers/actions/clients/short-sessions.js';
-import { siteObserver } from '../../servers/member/cluster-observer.js';
+import { clusterObserver } from '../../servers/member/cluster-observer.js';
 import { syncTimeMs, tickOf } from '../../servers/host/cluster-spec.js';
 import type { LiveCluster, ParseFile } from '../contract/live-cluster.js';
 import { recoveryTasks } from '../../servers/recovery/recovery-tasks.js';
@@ -20,10 +20,10 @@ import { examinePods } from './examine/examine-pods.js';
 import { observePod, withComparableList } from './observe/observe-pod.js';
 import { podConditions } from './observe/pod-conditions.js';
 import { type SetHosts, setHosts, withFurtherPods } from './observe/set-hosts.js';
-import { podSite } from './recovery/pod-driver.js';
+import { podDriver } from './recovery/pod-driver.js';
 import { surveyPods } from './recovery/survey-pods.js';
 import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
-import { podDiskSite } from './actions/pod-disk-access.js';
+import { podDiskAccess } from './actions/pod-disk-access.js';
 
 export const parseKubernetesFile: ParseFile = (text, fileName) => {
   const parsed = parseSetFile(text, fileName);
@@ -83,14 +83,14 @@ export function liveSet(described: SetCluster): LiveCluster {
     membersKey: 'kubernetes.statefulSet',
     notify: described.notify ?? null,
     reach,
-    disks: (signal) => podDiskSite(hosts, hosts.transport, signal),
+    disks: (signal) => podDiskAccess(hosts, hosts.transport, signal),
     platformFor: (_, plan) => podPlatform(plan === undefined ? hosts : forPlan(hosts, plan)),
     runTasks: (plan) => {
       const recovery = recoveryOf(plan);
       // No task makes a backup: it would stay on the claim.
       return recovery === null
         ? sessionTasks(hosts, plan, described.kubernetes.dnsSeconds * 1000 + lateClientMs)
-        : recoveryTasks(podSite(hosts, podPlatform(hosts)), plan, recovery, podLimitMs);
+        : recoveryTasks(podDriver(hosts, podPlatform(hosts)), plan, recovery, podLimitMs);
     },
     settingsFor: (plan) => {
       const usual = {
@@ -131,7 +131,7 @@ function forPlan(hosts: SetHosts, plan: Plan): SetHosts {
 }
 
 function podPlatform(hosts: SetHosts): Platform {
-  const plain = siteObserver(hosts.cluster, hosts.transport, hosts.reach);
+  const plain = clusterObserver(hosts.cluster, hosts.transport, hosts.reach);
   return {
     observeService: async (address, signal) =>
       withComparableList(hosts, await plain.observeService(address, signal)),

@@ -33,7 +33,7 @@ import { zookeeperPlatform } from './platform.js';
 import { withOwnUnits } from './discover/own-units.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { Transport } from '../../remote/transport.js';
-import { hostSite } from './recovery/host-driver.js';
+import { hostDriver } from './recovery/host-driver.js';
 import type { AddHosts } from './recovery/read-hosts.js';
 import { recoveryTasks } from '../../servers/recovery/recovery-tasks.js';
 import { surveyEnsemble } from './recovery/survey.js';
@@ -42,9 +42,9 @@ import { moveTasks } from './move/move-tasks.js';
 import { surveyMoves } from './move/survey-moves.js';
 import { reconfigurationTasks } from './reconfiguration/key-tasks.js';
 import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
-import { type RecentReadings, recentReadings } from '../../servers/storage/disk/scan-cache.js';
-import { diskSiteOf } from '../../servers/storage/disk-access.js';
-import { siteObserver } from '../../servers/member/cluster-observer.js';
+import { type ScanCache, scanCache } from '../../servers/storage/disk/scan-cache.js';
+import { diskAccessOf } from '../../servers/storage/disk-access.js';
+import { clusterObserver } from '../../servers/member/cluster-observer.js';
 
 export const parseZookeeperFile: ParseFile = (text, fileName) => {
   const parsed = parseGivenFile(text, fileName);
@@ -75,7 +75,7 @@ export const parseZookeeperFile: ParseFile = (text, fileName) => {
 export function liveZookeeper(
   cluster: Cluster,
   transport: Transport = transportFor(cluster),
-  readings: RecentReadings = recentReadings(),
+  readings: ScanCache = scanCache(),
 ): LiveCluster {
   const fileSyncMs = syncTimeMs((key) => cluster.zookeeper.settings[key]);
   const settingsOf = (plan: Plan): RunSettings =>
@@ -114,8 +114,8 @@ export function liveZookeeper(
     reach: clientReach(cluster),
     disks: (signal) => {
       const reach = clientReach(cluster);
-      const { observeWithSettings } = siteObserver(cluster, transport, reach);
-      return diskSiteOf({ cluster, transport, signal }, reach, (address) =>
+      const { observeWithSettings } = clusterObserver(cluster, transport, reach);
+      return diskAccessOf({ cluster, transport, signal }, reach, (address) =>
         observeWithSettings(address, signal),
       );
     },
@@ -124,7 +124,7 @@ export function liveZookeeper(
       const recovery = recoveryOf(plan);
       if (recovery !== null)
         return recoveryTasks(
-          hostSite(cluster, transport, plan),
+          hostDriver(cluster, transport, plan),
           plan,
           recovery,
           settingsOf(plan).gateLimitMs,

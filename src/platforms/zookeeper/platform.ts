@@ -2,7 +2,7 @@ import type { Address } from '../../model/ensemble.js';
 import type { Transport } from '../../remote/transport.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
-import { siteObserver } from '../../servers/member/cluster-observer.js';
+import { clusterObserver } from '../../servers/member/cluster-observer.js';
 import type { Cluster } from './cluster-file/cluster-file.js';
 import { examineEnsemble } from './examine/examine-ensemble.js';
 import { clientReach } from './observe/host-view.js';
@@ -13,9 +13,9 @@ import { perform } from './actions/perform.js';
 import { newMembersReached } from './observe/new-members-reached.js';
 import type { Action } from '../../engine/contract/action.js';
 import { watchCaches } from './move/watch-caches.js';
-import type { RecentReadings } from '../../servers/storage/disk/scan-cache.js';
-import { diskSiteOf } from '../../servers/storage/disk-access.js';
-import { guardDisk } from '../../servers/storage/retention/keep-before-change.js';
+import type { ScanCache } from '../../servers/storage/disk/scan-cache.js';
+import { diskAccessOf } from '../../servers/storage/disk-access.js';
+import { keepDiskIfNeeded } from '../../servers/storage/retention/keep-before-change.js';
 import { awaitIdle } from './actions/run-script.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */
@@ -23,10 +23,10 @@ export function zookeeperPlatform(
   cluster: Cluster,
   transport: Transport,
   observers: readonly KnownObserver[] = [],
-  readings?: RecentReadings,
+  readings?: ScanCache,
 ): Platform {
   const reach = clientReach(cluster);
-  const { observeWithSettings, ...observing } = siteObserver(cluster, transport, reach);
+  const { observeWithSettings, ...observing } = clusterObserver(cluster, transport, reach);
   const reached = new Map<Address, string>();
   const serverRuns = watchStart();
   const caches = watchCaches();
@@ -34,14 +34,14 @@ export function zookeeperPlatform(
     ...observing,
     perform: async (action: Action, context) => {
       const hosts = { cluster, transport, signal: context.signal };
-      const site = diskSiteOf(hosts, reach, (address) => observeWithSettings(address, hosts.signal));
+      const access = diskAccessOf(hosts, reach, (address) => observeWithSettings(address, hosts.signal));
       // These actions refuse a host with a process. They also report it if this stop fails.
       const needsStop =
         context.mayHaveRestarted === true && ['fence', 'seed', 'install', 'join'].includes(action.kind);
       if (needsStop && (await observing.observeService(action.address, hosts.signal)).mode === null)
         await perform(hosts, { kind: 'stop', address: action.address, isInUse: false }, observers);
-      const outcome = await guardDisk(
-        { ...site, awaitIdle: (address) => awaitIdle(hosts, address) },
+      const outcome = await keepDiskIfNeeded(
+        { ...access, awaitIdle: (address) => awaitIdle(hosts, address) },
         action,
         context.disks,
         (freed) => perform(hosts, action, observers, context, freed),

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { socketServer } from '../../../test/support/network/local-servers.js';
-import { awaitSuccessor } from './await-new-leader.js';
+import { awaitNewLeader } from './await-new-leader.js';
 
 test('the wait for the four other members of five prints no warning of Node', async () => {
   const warn = vi.fn<(warning: Error) => void>();
@@ -9,7 +9,7 @@ test('the wait for the four other members of five prints no warning of Node', as
   onTestFinished(() => void process.off('warning', warn));
   const closedPort = { dial: () => '127.0.0.1', clientPort: () => 1, access: undefined };
 
-  await awaitSuccessor(closedPort, ['zk1', 'zk2', 'zk3', 'zk4'], 'held', new AbortController().signal);
+  await awaitNewLeader(closedPort, ['zk1', 'zk2', 'zk3', 'zk4'], 'held', new AbortController().signal);
 
   await setImmediate();
   expect(warn).not.toHaveBeenCalled();
@@ -63,6 +63,6 @@ async function waitWithoutLeader(
     close();
   });
   const reach = { dial: () => '127.0.0.1', clientPort: () => port, access: undefined };
-  await awaitSuccessor(reach, ['zk2'], formerLeader, limit.signal);
+  await awaitNewLeader(reach, ['zk2'], formerLeader, limit.signal);
   return nowMs();
 }

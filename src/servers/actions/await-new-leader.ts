@@ -27,7 +27,7 @@ type FormerLeader = 'held' | 'restarting';
  * Resolves when the former leader can start, or when `signal` aborts. Call it before the stop. Never rejects. The caller has the
  * time limit: for a host, that is `await_successor` in service.sh.
  */
-export async function awaitSuccessor(
+export async function awaitNewLeader(
   { dial, clientPort, access }: ClientReach,
   successors: readonly Address[],
   formerLeader: FormerLeader,

@@ -26,12 +26,12 @@ import type { Services } from '../../engine/observe/cluster-snapshot.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { pause } from '../../remote/pause.js';
-import type { RecentReadings } from '../storage/disk/scan-cache.js';
+import type { ScanCache } from '../storage/disk/scan-cache.js';
 import type { KnownHost } from '../host/run-script.js';
 import { dataVerdict } from './data/check-data.js';
 import { keyFileCheck } from './security/check-key-files.js';
 import { pendingFindings } from './settings/compare-process.js';
-import { dataPortsOf } from './data/data-queries.js';
+import { dataQueriesOf } from './data/data-queries.js';
 import { watchAnswers, unlessLost } from './timed-out-checks.js';
 import { peerCheck } from './network/peer-ports.js';
 import type { PeerLine } from '../member/zoo-cfg/named-list.js';
@@ -39,11 +39,11 @@ import type { CertificateReading } from './security/read-certificates.js';
 import { type CheckedMember, hasProcess } from '../member/read-server.js';
 import { type EnsembleRule, eachMember, ruleVerdicts, type MemberAnswers, membersRead } from './rules.js';
 import { compareData, sameDataVerdicts } from './data/same-data.js';
-import { type HistoryPorts, historyCheck } from './data/other-history.js';
-import { joinLooks, type MemberState, unreadIn, type Look } from './merge-check-passes.js';
+import { type HistoryQueries, historyCheck } from './data/other-history.js';
+import { mergePasses, type MemberState, unreadIn, type CheckPass } from './merge-check-passes.js';
 
 /** What a platform gives to the checks. `Member` has what its own checks need too. */
-export interface MemberSource<Member extends CheckedMember> extends HistoryPorts {
+export interface MemberSource<Member extends CheckedMember> extends HistoryQueries {
   /** Reads the host, and its log only if the server does not serve. A repeated check must read everything anew. */
   readonly readMember: (
     service: ServiceObservation,
@@ -60,7 +60,7 @@ export interface MemberSource<Member extends CheckedMember> extends HistoryPorts
     settings: ExamRequest['settings'],
   ) => ProcessComparison;
   /** Gets what the deep check has read. */
-  readonly readings?: RecentReadings | undefined;
+  readonly readings?: ScanCache | undefined;
 }
 
 /** A running server changes its files, and an election changes its answers. Most of that takes less than this. */
@@ -87,7 +87,7 @@ export async function checkMembers<Member extends CheckedMember>(
   if (depth !== 'causes' && isInDoubt && !source.signal.aborted) {
     await pause(confirmAfterMs, source.signal);
     const again = await readAll(source, request, 'second');
-    look = joinLooks(look, await judgeAll(source, request, again, certificates));
+    look = mergePasses(look, await judgeAll(source, request, again, certificates));
     answers = {
       ...again,
       asked: again.asked.map((one, index) =>
@@ -171,7 +171,7 @@ async function readAll<Member extends CheckedMember>(
   { depth, members }: ExamRequest,
   look: 'first' | 'second',
 ): Promise<Answers<Member>> {
-  const services = await dataPortsOf(source).observe(members);
+  const services = await dataQueriesOf(source).observe(members);
   const asked = [...services.values()]
     .filter(({ mode }) => depth !== 'causes' || mode === null)
     .map(async (service) => ({ service, reading: await source.readMember(service, look) }));
@@ -183,7 +183,7 @@ async function judgeAll<Member extends CheckedMember>(
   request: ExamRequest,
   answers: Answers<Member>,
   certificates: Map<Address, readonly CertificateReading[]>,
-): Promise<Look> {
+): Promise<CheckPass> {
   const { depth } = request;
   const { services, asked } = answers;
   const members = membersRead(asked);
@@ -196,7 +196,7 @@ async function judgeAll<Member extends CheckedMember>(
   );
   const anyVersion = members.find(({ service }) => service.version !== null)?.service.version ?? null;
   const [data, ...probed] = await Promise.all([
-    wanted.includes('same-data') ? compareData(dataPortsOf(source), services, withoutDigests) : null,
+    wanted.includes('same-data') ? compareData(dataQueriesOf(source), services, withoutDigests) : null,
     probe('history', (ports) => historyCheck(ports, members, [...services.values()], depth)),
     probe('key-files', (ports) => keyFileCheck(ports, running, certificates)),
     probe('peers', (ports) => peerCheck(ports, running)),

@@ -4,41 +4,41 @@ import type { Remedy } from '../../engine/contract/member-checks.js';
 import { offer } from '../../engine/contract/next-command.js';
 import { formatList } from '../../model/wording.js';
 import { quote } from '../../remote/quote.js';
-import type { Cure } from '../member/remedy-kind.js';
+import type { RemedyKind } from '../member/remedy-kind.js';
 import { cleanupRemedy, spaceRemedy } from '../host/free-space.js';
 import { largeTransactionRemedy } from './data/large-transactions.js';
 import { type CheckedMember, restartRemedy } from '../member/read-server.js';
 import { openPeerPorts } from '../host/blocked-ports.js';
 
-export function hostRemedy(cure: Cure, member: CheckedMember): Remedy {
+export function hostRemedy(remedyKind: RemedyKind, member: CheckedMember): Remedy {
   const { address, host, paths, settings } = member;
-  switch (cure.kind) {
+  switch (remedyKind.kind) {
     case 'give-data': {
       const folders = quote(...new Set([paths.data, paths.log]));
-      return `run sudo chown -R ${cure.account} ${folders} && sudo chmod -R u+rwX ${folders}, and check that the disk is not mounted read-only`;
+      return `run sudo chown -R ${remedyKind.account} ${folders} && sudo chmod -R u+rwX ${folders}, and check that the disk is not mounted read-only`;
     }
     case 'free-space':
-      return `${spaceRemedy(cure.folder, host.backups)}. ${cleanupRemedy}`;
+      return `${spaceRemedy(remedyKind.folder, host.backups)}. ${cleanupRemedy}`;
     case 'open-ports':
-      return `${openPeerPorts(cure.ports)}, and check that the names lead to the right hosts`;
+      return `${openPeerPorts(remedyKind.ports)}, and check that the names lead to the right hosts`;
     case 'restore-store':
-      return `restore ${cure.path}, or correct its owner, mode or password`;
+      return `restore ${remedyKind.path}, or correct its owner, mode or password`;
     case 'raise-buffer':
-      return largeTransactionRemedy(cure.bytes);
+      return largeTransactionRemedy(remedyKind.bytes);
     case 'upgrade':
-      return `upgrade to ${cure.version}`;
+      return `upgrade to ${remedyKind.version}`;
     case 'set-up-like':
-      return `set it up like ${formatList(cure.members)}`;
+      return `set it up like ${formatList(remedyKind.members)}`;
     case 'restart-together': {
       const purpose = 'stop all servers and start them again. Writes pause for some seconds';
       return { repair: 'other', commands: [offer({ kind: 'restart', allowsOutage: true }, purpose)] };
     }
     case 'known-error':
-      return cure.onHost;
+      return remedyKind.onHost;
     case 'restore-file':
     case 'change-setting':
     case 'correct-address':
-      return cure.edit;
+      return remedyKind.edit;
     case 'correct-name':
       return 'correct the name in DNS or /etc/hosts';
     case 'start-peers':

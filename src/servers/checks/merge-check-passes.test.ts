@@ -9,13 +9,13 @@ import {
   findingsIn,
   unreadVerdict,
 } from '../../engine/contract/verdict.js';
-import { type Look, joinLooks, unreadIn, type MemberState } from './merge-check-passes.js';
+import { type CheckPass, mergePasses, unreadIn, type MemberState } from './merge-check-passes.js';
 
 const passed = verdictFrom([]);
 const unread = unreadVerdict('no answer');
 
 /** The verdict of one check for zk3, and for zk1. */
-function look(check: CheckName, verdict: CheckVerdict, state: MemberState, ofOther = passed): Look {
+function look(check: CheckName, verdict: CheckVerdict, state: MemberState, ofOther = passed): CheckPass {
   return {
     dataCompared: 'digests',
     states: new Map([
@@ -32,7 +32,7 @@ function look(check: CheckName, verdict: CheckVerdict, state: MemberState, ofOth
 }
 
 const found = (code: CheckCode) => verdictFrom([memberFinding(code, 'zk3', 'seen', 'repair it')]);
-const joined = (first: Look, second: Look) => findingsIn(joinLooks(first, second).verdicts);
+const joined = (first: CheckPass, second: CheckPass) => findingsIn(mergePasses(first, second).verdicts);
 const newer = found('newer-data');
 
 test.each([
@@ -72,9 +72,7 @@ test('equal counts of nodes do not refute different digests', () => {
 
 test('a member counts as read if one look has read all', () => {
   const [blind, whole] = [look('access', unread, 'unknown'), look('access', passed, 'serves')];
-  expect([joinLooks(blind, whole), joinLooks(whole, blind), joinLooks(blind, blind)].map(unreadIn)).toEqual([
-    [],
-    [],
-    ['zk3'],
-  ]);
+  expect(
+    [mergePasses(blind, whole), mergePasses(whole, blind), mergePasses(blind, blind)].map(unreadIn),
+  ).toEqual([[], [], ['zk3']]);
 });

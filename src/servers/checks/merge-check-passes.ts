@@ -14,14 +14,14 @@ import type { Address } from '../../model/ensemble.js';
 
 export type MemberState = 'serves' | 'runs' | 'stopped' | 'unknown';
 
-export interface Look extends Pick<MemberChecks, 'dataCompared'> {
+export interface CheckPass extends Pick<MemberChecks, 'dataCompared'> {
   readonly verdicts: Verdicts;
   /** What each member did. Some rules need a process, or a server that serves. */
   readonly states: ReadonlyMap<Address, MemberState>;
 }
 
 /** The members of which an answer is missing. */
-export function unreadIn({ verdicts, states }: Look): readonly Address[] {
+export function unreadIn({ verdicts, states }: CheckPass): readonly Address[] {
   const made = checkNames.filter((check) => check in verdicts);
   return [...states.keys()].filter((member) => whyUnread(verdicts, made, member) !== null);
 }
@@ -30,10 +30,10 @@ export function unreadIn({ verdicts, states }: Look): readonly Address[] {
  * The look that has read more, or else the second. A defect of either look counts, unless the other one has made that check
  * with the same knowledge, and has not found it.
  */
-export function joinLooks(first: Look, second: Look): Look {
+export function mergePasses(first: CheckPass, second: CheckPass): CheckPass {
   const [main, other] = unreadIn(first).length < unreadIn(second).length ? [first, second] : [second, first];
   const joined = (check: CheckName, member: Address, verdict: CheckVerdict): CheckVerdict => {
-    const standing = (look: Look, against: Look): readonly MemberFinding[] =>
+    const standing = (look: CheckPass, against: CheckPass): readonly MemberFinding[] =>
       verdictIn(look.verdicts, check, member).findings.filter(
         (one) =>
           !isDefect(one) || !refutes(against, { look, check, member, defect: one }, against === second),
@@ -59,7 +59,7 @@ export function joinLooks(first: Look, second: Look): Look {
 }
 
 interface FoundDefect {
-  readonly look: Look;
+  readonly look: CheckPass;
   readonly check: CheckName;
   readonly member: Address;
   readonly defect: MemberFinding;
@@ -68,7 +68,7 @@ interface FoundDefect {
 /** These checks are about the sockets of a process. Their defects end with it. */
 const aboutSockets: readonly CheckName[] = ['election-port', 'peers', 'service'];
 
-function refutes(other: Look, { look, check, member, defect }: FoundDefect, isLater: boolean): boolean {
+function refutes(other: CheckPass, { look, check, member, defect }: FoundDefect, isLater: boolean): boolean {
   const { kind, findings } = verdictIn(other.verdicts, check, member);
   const state = other.states.get(member);
   // Most checks compare members. Example: a look that has not read zk2 can't refute that zk2 fails to reach zk1.

@@ -12,13 +12,13 @@ import {
 } from '../../engine/contract/verdict.js';
 import type { Address } from '../../model/ensemble.js';
 import type { Transport } from '../../remote/transport.js';
-import type { HostReach } from '../host/run-script.js';
+import type { HostClient } from '../host/run-script.js';
 
 /** Why an answer of each of these hosts is missing. */
 export type LostAnswers = ReadonlyMap<Address, string>;
 
 /** Runs `check` with the same ports, and watches its commands to `hosts`. `dial` is the name of a host for the transport. */
-export async function watchAnswers<Ports extends HostReach, Result>(
+export async function watchAnswers<Ports extends HostClient, Result>(
   ports: Ports,
   hosts: readonly { readonly address: Address; readonly dial: string }[],
   check: (watched: Ports) => Promise<Result>,

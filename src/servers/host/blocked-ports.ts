@@ -4,7 +4,7 @@ import type { Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import { quote } from '../../remote/quote.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
-import { runHostScript, type HostReach } from './run-script.js';
+import { runHostScript, type HostClient } from './run-script.js';
 import { outputLibrary } from './shell-libraries.js';
 
 const portsFile = shellFile(new URL('./shell/ports.sh', import.meta.url));
@@ -50,7 +50,7 @@ export function portsScript(address: Address, ports: readonly number[]): string 
  * blocked only if a server listens there: otherwise it can simply be closed.
  */
 export async function obstacleOn(
-  hosts: HostReach,
+  hosts: HostClient,
   path: NetworkPath,
   ports: readonly number[],
   sleep: (ms: number, signal: AbortSignal) => Promise<void>,

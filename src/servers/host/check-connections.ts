@@ -2,7 +2,7 @@
 
 import { hostFault, hostHint, type HostProblem } from '../../engine/contract/host-problem.js';
 import type { Address } from '../../model/ensemble.js';
-import type { HostReach } from './run-script.js';
+import type { HostClient } from './run-script.js';
 import { type Obstacle, obstacleOn, obstacleText, type NetworkPath } from './blocked-ports.js';
 import { mapConcurrent } from '../../remote/map-concurrent.js';
 
@@ -31,7 +31,7 @@ export interface NewMemberPeers {
  * at a time. `needs` gets a direction and whether it leads to the new member, where no server listens yet.
  */
 export async function checkConnections(
-  hosts: HostReach,
+  hosts: HostClient,
   newMembers: readonly NewMemberPeers[],
   needs: (direction: Direction, isToNewMember: boolean) => NeededConnection,
   sleep: (ms: number, signal: AbortSignal) => Promise<void>,

@@ -1,7 +1,7 @@
 // All that the shared code knows of an ensemble: where its servers are, and how to observe them.
 //
-// A complete cluster file of hosts is a site, and Kubernetes derives one from its pods. How a server starts and stops, and how
-// commands reach it, is no part of a site.
+// A complete cluster file of hosts is such a spec, and Kubernetes derives one from its pods. How a server starts and stops, and how
+// commands reach it, is no part of a spec.
 
 import { canonicalHost } from '../../clients/zookeeper/server-lines.js';
 import type { ServerAddress } from '../../clients/zookeeper/server-value.js';
@@ -11,7 +11,7 @@ import type { Ensemble, Address } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import { quote } from '../../remote/quote.js';
 import type { Security } from './access/security-keys.js';
-import type { HostReach } from './run-script.js';
+import type { HostClient } from './run-script.js';
 
 /** The value of a key in `zoo.cfg`. */
 export type SettingValue = string | number | boolean;
@@ -37,15 +37,15 @@ interface ServerTemplates {
 
 type Optional<Values> = { readonly [Key in keyof Values]?: Values[Key] | undefined };
 
-/** As an item of `hosts` in a cluster file. It overrides the values of its site. */
-interface SiteHost
+/** As an item of `hosts` in a cluster file. It overrides the values of its spec. */
+interface HostSpec
   extends
     ServerTemplates,
     Optional<Ports & { standIn: string; takesOver: Address; directory: string; aliases: readonly string[] }> {
   readonly address: Address;
 }
 
-export interface Site<Host extends SiteHost = SiteHost> extends ServerTemplates {
+export interface ClusterSpec<Host extends HostSpec = HostSpec> extends ServerTemplates {
   readonly name: string;
   readonly ensemble: Ensemble;
   readonly zookeeper: Ports & {
@@ -61,9 +61,9 @@ export interface Site<Host extends SiteHost = SiteHost> extends ServerTemplates 
   readonly keptRoot?: string;
 }
 
-/** A site with hosts that scripts can reach. */
-export interface SiteHosts extends HostReach {
-  readonly cluster: Site;
+/** A cluster, and the transport that runs scripts on its hosts. */
+export interface ClusterClient extends HostClient {
+  readonly cluster: ClusterSpec;
 }
 
 /**
@@ -77,7 +77,7 @@ export interface ServerView {
   readonly dial: string;
   readonly configurationPath: string;
   readonly dataDirectory: string;
-  /** The same as `dataDirectory` if the site names no other. */
+  /** The same as `dataDirectory` if the spec names no other. */
   readonly dataLogDirectory: string;
   /** Null: unknown. */
   readonly workingDirectory: string | null;
@@ -93,10 +93,10 @@ export interface ServerView {
   readonly ports: Ports;
 }
 
-/** Undefined: the site has no such host, or its files are not known. */
-export function serverView(site: Site, address: Address): ServerView | undefined {
-  const host = site.hosts.find((candidate) => candidate.address === address);
-  const { paths = site.paths, commands = site.commands } = host ?? {};
+/** Undefined: the spec has no such host, or its files are not known. */
+export function serverView(spec: ClusterSpec, address: Address): ServerView | undefined {
+  const host = spec.hosts.find((candidate) => candidate.address === address);
+  const { paths = spec.paths, commands = spec.commands } = host ?? {};
   if (host === undefined || paths === undefined || commands === undefined) return undefined;
   const place = templateValues(host);
   const fill = (template: string): string => fillTemplate(place, template, String);
@@ -108,25 +108,25 @@ export function serverView(site: Site, address: Address): ServerView | undefined
     dataLogDirectory: fill(paths.dataLogDirectory ?? paths.dataDirectory),
     workingDirectory: paths.workingDirectory === undefined ? null : fill(paths.workingDirectory),
     container: paths.container ?? null,
-    ...(site.keptRoot !== undefined && { keptRoot: site.keptRoot }),
+    ...(spec.keptRoot !== undefined && { keptRoot: spec.keptRoot }),
     commands: {
       running: fillTemplate(place, commands.running),
       enabled: fillTemplate(place, commands.enabled),
       unknown: commands.unknown,
       limits: commands.limits,
     },
-    ports: portsOf(site, host),
+    ports: portsOf(spec, host),
   };
 }
 
 /** Throws `InvariantError` where {@link serverView} gives undefined. */
-export function knownServer(site: Site, address: Address): ServerView {
-  const view = serverView(site, address);
-  invariant(view !== undefined, `${address} is a host of cluster ${site.name}`);
+export function knownServer(spec: ClusterSpec, address: Address): ServerView {
+  const view = serverView(spec, address);
+  invariant(view !== undefined, `${address} is a host of cluster ${spec.name}`);
   return view;
 }
 
-export function templateValues(host: SiteHost): Record<'directory' | 'dial', string> {
+export function templateValues(host: HostSpec): Record<'directory' | 'dial', string> {
   return { directory: host.directory ?? '', dial: host.takesOver ?? dialOf(host) };
 }
 
@@ -141,7 +141,7 @@ export function fillTemplate(
   );
 }
 
-function portsOf({ zookeeper }: Site, host: SiteHost): Ports {
+function portsOf({ zookeeper }: ClusterSpec, host: HostSpec): Ports {
   return {
     clientPort: host.clientPort ?? zookeeper.clientPort,
     quorumPort: host.quorumPort ?? zookeeper.quorumPort,
@@ -149,28 +149,28 @@ function portsOf({ zookeeper }: Site, host: SiteHost): Ports {
   };
 }
 
-/** The address to connect to. Throws `InvariantError` when the site has no such host. */
-export function dialAddress(cluster: Site, address: Address): string {
+/** The address to connect to. Throws `InvariantError` when the spec has no such host. */
+export function dialAddress(cluster: ClusterSpec, address: Address): string {
   return dialOf(clusterHost(cluster, address));
 }
 
-/** The ports of a host. Throws `InvariantError` when the site has no such host. */
-export function portsAt(cluster: Site, address: Address): Ports {
+/** The ports of a host. Throws `InvariantError` when the spec has no such host. */
+export function portsAt(cluster: ClusterSpec, address: Address): Ports {
   return portsOf(cluster, clusterHost(cluster, address));
 }
 
-function clusterHost(cluster: Site, address: Address): SiteHost {
+function clusterHost(cluster: ClusterSpec, address: Address): HostSpec {
   const host = cluster.hosts.find((candidate) => candidate.address === address);
   invariant(host !== undefined, `${address} is a host of cluster ${cluster.name}`);
   return host;
 }
 
 /**
- * The host of a server line, or undefined if the site has none. Several servers can share the
+ * The host of a server line, or undefined if the spec has none. Several servers can share the
  * loopback address of one machine. Then the quorum port tells them apart.
  */
-export function hostListed<Host extends SiteHost>(
-  cluster: Site<Host>,
+export function hostListed<Host extends HostSpec>(
+  cluster: ClusterSpec<Host>,
   { host, quorumPort }: Pick<ServerAddress, 'host' | 'quorumPort'>,
 ): Host | undefined {
   const dialled = canonicalHost(host);
@@ -182,15 +182,18 @@ export function hostListed<Host extends SiteHost>(
   return own !== undefined && others.length === 0 ? own : hostWith(cluster, dialled);
 }
 
-/** The host at this address of `zoo.cfg`; undefined when the site has none. */
-export function hostWith<Host extends SiteHost>({ hosts }: Site<Host>, dialled: string): Host | undefined {
+/** The host at this address of `zoo.cfg`; undefined when the spec has none. */
+export function hostWith<Host extends HostSpec>(
+  { hosts }: ClusterSpec<Host>,
+  dialled: string,
+): Host | undefined {
   return (
     hosts.find((host) => dialOf(host) === dialled) ??
     hosts.find(({ aliases }) => aliases?.includes(dialled) === true)
   );
 }
 
-function dialOf(host: SiteHost): string {
+function dialOf(host: HostSpec): string {
   return host.standIn ?? host.address;
 }
 
@@ -204,7 +207,7 @@ export function syncTimeMs(setting: (key: string) => SettingValue | undefined): 
 }
 
 /** `tickTime` in ms; by default 2000, as in ZooKeeper's `zoo_sample.cfg`. */
-export function tickOf(cluster: Site): number {
+export function tickOf(cluster: ClusterSpec): number {
   const tick = Number(cluster.zookeeper.settings['tickTime'] ?? 2000);
   return Number.isFinite(tick) && tick > 0 ? tick : 2000;
 }

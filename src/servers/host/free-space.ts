@@ -41,7 +41,7 @@ export function lackingSpace(uses: readonly SpaceUse[]): readonly SpaceUse[] {
 }
 
 /** `/data has 61 MB free, and the recovery needs 64 MB`. */
-export function lackWords({ folder, freeBytes, bytes }: SpaceUse, needs: string): string {
+export function formatLackOfSpace({ folder, freeBytes, bytes }: SpaceUse, needs: string): string {
   return `${folder} has ${bytesWords(freeBytes)} free, and ${needs} ${bytesWords(bytes)}`;
 }
 

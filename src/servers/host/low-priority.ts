@@ -6,6 +6,6 @@ const giveWayFile = shellFile(new URL('./shell/low-priority.sh', import.meta.url
 const heavyBytes = 32 * 1024 ** 2;
 
 /** The start of a script that reads or copies so many bytes beside a server. Not for the shell that `onlyReads` shares. */
-export function givingWay(bytes: number): ShellPart {
+export function atLowPriority(bytes: number): ShellPart {
   return bytes < heavyBytes ? [] : [giveWayFile({}), 'give_way'];
 }

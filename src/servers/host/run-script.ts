@@ -12,7 +12,7 @@ import { hostLines, outputLibrary } from './shell-libraries.js';
 import { timeAnswer } from '../../time/pace.js';
 
 /** How scripts reach hosts, until `signal` stops them. */
-export interface HostReach {
+export interface HostClient {
   readonly transport: Transport;
   readonly signal: AbortSignal;
 }
@@ -40,7 +40,7 @@ export type HostAnswer =
 
 /** Runs the script there as root. Never throws. */
 export async function runHostScript(
-  { transport, signal }: HostReach,
+  { transport, signal }: HostClient,
   address: Address,
   script: string,
   { isBrief = false, ...options }: ScriptOptions,
@@ -90,7 +90,7 @@ export type KnownHost<Values> = Values & { readonly kind: 'known'; readonly addr
 
 /** Runs a read-only script. `schema` has a schema of {@link printed} for each key. Never throws. */
 export async function readHost<Values extends object>(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   script: string,
   schema: z.ZodType<Values>,
@@ -134,7 +134,7 @@ export function parseLines<Values extends object>(
  * Reads the state of a host's server. `dial`: the address for the transport. Never throws.
  */
 export async function readServer<Values extends object>(
-  hosts: HostReach,
+  hosts: HostClient,
   { address, dial }: { readonly address: Address; readonly dial: string },
   script: string,
   schema: z.ZodType<Values>,
@@ -154,7 +154,7 @@ type HostText =
   { readonly kind: 'text'; readonly text: string } | { readonly kind: 'unknown'; readonly reason: string };
 
 /** Reads a file as root. Never throws. */
-export async function textAt(hosts: HostReach, address: Address, path: string): Promise<HostText> {
+export async function textAt(hosts: HostClient, address: Address, path: string): Promise<HostText> {
   const script = shellScript(
     outputLibrary,
     `[ -r ${quote(path)} ] || fail ${quote(`there is no ${path}`)}`,

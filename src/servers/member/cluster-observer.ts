@@ -1,4 +1,4 @@
-// Observes the servers of a site, and remembers what the next observation needs: their settings, and the commands that they refuse.
+// Observes the servers of a cluster, and remembers what the next observation needs: their settings, and the commands that they refuse.
 
 import { roundTrip } from '../../clients/write-probe/round-trip.js';
 import type { ClientReach } from '../../clients/zookeeper/access.js';
@@ -7,16 +7,20 @@ import type { Platform } from '../../engine/contract/platform.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { Transport } from '../../remote/transport.js';
-import type { Site } from '../host/cluster-spec.js';
+import type { ClusterSpec } from '../host/cluster-spec.js';
 import { namesFor } from './zoo-cfg/server-names.js';
 import { observeHost } from './observe-host.js';
 
-interface SiteObserver extends Pick<Platform, 'observeService' | 'observeHost' | 'roundTrip'> {
+interface ClusterObserver extends Pick<Platform, 'observeService' | 'observeHost' | 'roundTrip'> {
   /** Like `observeService`, but it reads the host first if it needs the settings of the server. */
   readonly observeWithSettings: Platform['observeService'];
 }
 
-export function siteObserver(cluster: Site, transport: Transport, reach: ClientReach): SiteObserver {
+export function clusterObserver(
+  cluster: ClusterSpec,
+  transport: Transport,
+  reach: ClientReach,
+): ClusterObserver {
   const usualSettings: ReadonlyMap<string, string> = new Map(
     Object.entries(cluster.zookeeper.settings).map(([key, value]) => [key, `${value}`]),
   );
@@ -44,7 +48,7 @@ export function siteObserver(cluster: Site, transport: Transport, reach: ClientR
     const unanswered = service.isMonitored === false ? unread.get(address) : undefined;
     return { ...service, address, ...(unanswered !== undefined && { unanswered }) };
   };
-  const observer: SiteObserver = {
+  const observer: ClusterObserver = {
     observeService: (address, signal) => observe(address, signal),
     observeHost: async (address, signal, questions) => {
       const reading = observeHost({ cluster, transport, signal }, address, questions);

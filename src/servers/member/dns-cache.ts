@@ -4,7 +4,7 @@ import * as z from 'zod';
 import { shellFile, type ShellPart } from '../../remote/shell-file.js';
 import { printed, readServer } from '../host/run-script.js';
 import type { Address } from '../../model/ensemble.js';
-import { type SiteHosts, serverView } from '../host/cluster-spec.js';
+import { type ClusterClient, serverView } from '../host/cluster-spec.js';
 import { hostScript } from './host-script.js';
 import { javaOptions } from './java-options.js';
 
@@ -41,7 +41,7 @@ export function cacheSecondsOf(options: readonly string[], cacheSetting: number 
 }
 
 /** {@link cacheSecondsOf} the server on this host. If the host does not tell, Java's default. Read-only. */
-export async function cacheSecondsOn(hosts: SiteHosts, address: Address): Promise<number> {
+export async function cacheSecondsOn(hosts: ClusterClient, address: Address): Promise<number> {
   const host = serverView(hosts.cluster, address);
   if (host === undefined) return 0;
   const [options, cache] = await Promise.all([

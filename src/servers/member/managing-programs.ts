@@ -4,7 +4,7 @@
 import { shellFile, type ShellPart } from '../../remote/shell-file.js';
 
 /** What a host shows of them. */
-export interface OwnerEvidence {
+export interface ManagementEvidence {
   /** The path and the text of `zoo.cfg`. */
   readonly configuration: string;
   readonly text: string;
@@ -119,7 +119,7 @@ export const ownerSignsLibrary: ShellPart = signsFile({
 });
 
 /** The owners of a server. */
-export function ownersOf({ configuration, text, ownerSign }: OwnerEvidence): readonly Owner[] {
+export function managingProgramsOf({ configuration, text, ownerSign }: ManagementEvidence): readonly Owner[] {
   const comments = text.split('\n').filter((line) => /^\s*[#!]/.test(line));
   return ownerKinds.flatMap(({ name, comment, path, agent, undoes, remedy }): readonly Owner[] => {
     const runs = agent !== undefined && ownerSign.some((sign) => new RegExp(`^(?:${agent})$`).test(sign));

@@ -7,9 +7,9 @@ import { capital } from '../../model/wording.js';
 import { shellFile } from '../../remote/shell-file.js';
 import {
   syncTimeMs,
-  type Site,
+  type ClusterSpec,
   type ServerView,
-  type SiteHosts,
+  type ClusterClient,
   serverView,
   notFoundPath,
 } from '../host/cluster-spec.js';
@@ -79,7 +79,7 @@ export interface ObservedServer extends HostObservation {
 
 /** Reads the process and the files of a server. Read-only; never throws. */
 export async function observeHost(
-  hosts: SiteHosts,
+  hosts: ClusterClient,
   address: Address,
   questions?: HostQuestions,
 ): Promise<ObservedServer | HostUnknown> {
@@ -106,7 +106,7 @@ export async function observeHost(
   return answer.kind === 'unknown' ? answer : observationOf(cluster, host, answer);
 }
 
-function observationOf(cluster: Site, host: ServerView, answer: Answer): ObservedServer {
+function observationOf(cluster: ClusterSpec, host: ServerView, answer: Answer): ObservedServer {
   const { address } = host;
   const found = filesOf(host, answer);
   const standalone = standaloneIn(cluster, address, found);
@@ -145,7 +145,7 @@ function observationOf(cluster: Site, host: ServerView, answer: Answer): Observe
 }
 
 /** The host's server as a member, if it is the standalone server of the cluster. */
-function standaloneIn(cluster: Site, address: Address, files: ServerFiles | null): Member | null {
+function standaloneIn(cluster: ClusterSpec, address: Address, files: ServerFiles | null): Member | null {
   const file = files && listFileOf(cluster, address, files);
   return file === null || 'kind' in file ? null : standaloneMember(cluster, address, file);
 }
@@ -156,7 +156,7 @@ function processIn({ process, outdated }: Answer): Pick<HostObservation, 'runnin
 }
 
 function serverListIn(
-  cluster: Site,
+  cluster: ClusterSpec,
   address: Address,
   files: ServerFiles | null,
 ): Pick<HostObservation, 'ensemble' | 'observers' | 'groups' | 'listPlaces' | 'brokenAssumption'> {

@@ -5,7 +5,7 @@ import * as z from 'zod';
 import type { ExamRequest } from '../../engine/contract/examination.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
 import { shellFile, type ShellPart } from '../../remote/shell-file.js';
-import type { SiteHosts, ServerView } from '../host/cluster-spec.js';
+import type { ClusterClient, ServerView } from '../host/cluster-spec.js';
 import { ownerSignsLibrary } from './managing-programs.js';
 import {
   type CheckedMember,
@@ -70,7 +70,7 @@ const memberSchema = serverSchema.extend({
 });
 
 /** What starts and stops a server. */
-export interface ServerStarter {
+export interface ServerSupervisor {
   /** Null: not systemd. */
   readonly unit: string | null;
   /** The commands that need `sudo`, and what a stop needs without it. */
@@ -93,7 +93,7 @@ export interface StartReading<View> {
 
 /** A member whose `zoo.cfg` was read too. */
 export interface ConfiguredMember<View = ServerView> extends CheckedMember, StartReading<View> {
-  readonly starter: ServerStarter;
+  readonly starter: ServerSupervisor;
   readonly observed: ObservedServer;
   /** Why its server list can't be read, with the place. Null: it can be read, or there is no `zoo.cfg`. */
   readonly listFault: string | null;
@@ -113,7 +113,7 @@ const readLog = 'recent_log 10080';
 
 /** `settings`: the lines that a plan will add to its `zoo.cfg`. `readDefinition`: for a container or a pod. Read-only. */
 export async function readMember<View extends ServerView>(
-  hosts: SiteHosts,
+  hosts: ClusterClient,
   known: Pick<ConfiguredMember<View>, 'view' | 'starter' | 'service' | 'observed' | 'remedy'>,
   { settings = {} }: Pick<ExamRequest, 'settings'>,
   readDefinition?: (facts: ConfiguredMember['startFacts']) => Promise<StartDefinition | null>,
@@ -181,7 +181,7 @@ export async function readMember<View extends ServerView>(
 }
 
 /** The scripts, the folder of runit and the settings of supervisord that the command of a start names. */
-function pathsIn({ command, isRepeated }: ServerStarter): readonly string[] {
+function pathsIn({ command, isRepeated }: ServerSupervisor): readonly string[] {
   const paths = [
     ...command.matchAll(/(?:\bsv start| -c|^|\bexec(?: setsid)?) ?(?:'|\\')*(\/[\w./@+-]+)/gm),
   ].map(([, path = '']) => path);
@@ -217,7 +217,10 @@ function withNamedFolders(view: ServerView, settings: ReadonlyMap<string, string
   };
 }
 
-export function nextStartScript({ unit, sudoCommands, stopsBy }: ServerStarter, ownName: string): ShellPart {
+export function nextStartScript(
+  { unit, sudoCommands, stopsBy }: ServerSupervisor,
+  ownName: string,
+): ShellPart {
   const script = readStartFile({
     unit: unit ?? '',
     own_name: ownName,

@@ -7,7 +7,7 @@ import { offer, rebuildOf } from '../../engine/contract/next-command.js';
 import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import { shellFile, type ShellPart, shellScript } from '../../remote/shell-file.js';
-import type { Cure } from './remedy-kind.js';
+import type { RemedyKind } from './remedy-kind.js';
 import { printed } from '../host/run-script.js';
 import { parseSocketAddress } from '../host/socket-address.js';
 import { spaceLibrary, spaceSchema } from '../host/free-space.js';
@@ -100,7 +100,7 @@ export interface CheckedMember {
   /** Set if its `myid` has another number than its own server line. */
   readonly wrongId?: { readonly inFile: number; readonly listed: number } | undefined;
   /** The words of its platform. */
-  readonly remedy: (cure: Cure, member: CheckedMember) => Remedy;
+  readonly remedy: (remedyKind: RemedyKind, member: CheckedMember) => Remedy;
 }
 
 export function hasProcess({ host }: Pick<CheckedMember, 'host'>): boolean {
@@ -151,8 +151,8 @@ export function foundOn(
   member: CheckedMember,
   code: CheckCode,
   seen: string,
-  cure: Cure,
+  remedyKind: RemedyKind,
   log: readonly string[] = [],
 ): MemberFinding {
-  return memberFinding(code, member.address, seen, member.remedy(cure, member), log);
+  return memberFinding(code, member.address, seen, member.remedy(remedyKind, member), log);
 }

@@ -3,7 +3,7 @@
 import type { Remedy } from '../../engine/contract/member-checks.js';
 import type { Address } from '../../model/ensemble.js';
 
-export type Cure =
+export type RemedyKind =
   | { readonly kind: 'give-data'; readonly account: string }
   | { readonly kind: 'free-space'; readonly folder: string }
   | { readonly kind: 'open-ports'; readonly ports: readonly number[] }

@@ -17,7 +17,7 @@ import {
   type WantedSource,
   withFurtherGone,
 } from './recovery-request.js';
-import type { RecoverySite } from './recovery-driver.js';
+import type { RecoveryDriver } from './recovery-driver.js';
 
 /** The request that has led to this plan. */
 export function requestOf(
@@ -38,13 +38,13 @@ export function requestOf(
 
 /** Asks each host, so that the command leaves out those that were lost during the recovery. Read-only. */
 export async function otherRecoveries(
-  site: Pick<RecoverySite, 'lostAmong'>,
+  driver: Pick<RecoveryDriver, 'lostAmong'>,
   plan: Plan,
   recovery: Recovery,
   { run, clusterFile, tasks, signal }: Parameters<NonNullable<RunTasks['otherRecoveries']>>[0],
 ): Promise<NonNullable<Failure['commands']>> {
   const all = new Set([...recovery.survivors, ...addressesIn(plan.to, plan.observers?.to ?? [])]);
-  const lost = await site.lostAmong([...all], signal);
+  const lost = await driver.lostAmong([...all], signal);
   const first = requestOf(plan, recovery, clusterFile);
   const command = (source: WantedSource, changes: Partial<RecoveryRequest> = {}): string =>
     recoverCommandLine(withFurtherGone({ ...first, source, ...changes }, lost));

@@ -42,11 +42,11 @@ export interface LocalHistory {
 }
 
 /** What a platform has found out for a recovery, without a change on any host. */
-export type RecoverySurvey<Site> =
+export type RecoverySurvey<ClusterSpec> =
   | {
       readonly kind: 'ready';
       /** It has all hosts of the recovery. */
-      readonly cluster: Site;
+      readonly cluster: ClusterSpec;
       readonly to: RecoveryParts['to'];
       readonly observers: RecoveryParts['observers'];
       readonly recovery: Recovery;

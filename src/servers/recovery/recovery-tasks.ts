@@ -30,7 +30,7 @@ import { copyData, diskWorkLimitMs } from './copy/copy-data.js';
 import { onEachHost, type RecoveryHosts, runOn } from './run-on-hosts.js';
 import { otherRecoveries, requestOf } from './alternative-commands.js';
 import { purgedSource } from './source/purged-source.js';
-import type { RecoverySite, SiteWork, SiteTask } from './recovery-driver.js';
+import type { RecoveryDriver, RecoveryContext, DriverTask } from './recovery-driver.js';
 import { leadersAmong } from './preflight/survey-result.js';
 import { readingTask, repeatableTask } from './task-builders.js';
 
@@ -38,23 +38,32 @@ const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url))
 const newDataFile = shellFile(new URL('./shell/new-data.sh', import.meta.url), ['epoch', 'added_log']);
 
 /** `limitMs`: how long an observer can take until it serves. */
-export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery, limitMs: number): RunTasks {
+export function recoveryTasks(
+  driver: RecoveryDriver,
+  plan: Plan,
+  recovery: Recovery,
+  limitMs: number,
+): RunTasks {
   const targets = addressesIn(plan.to, plan.observers?.to ?? []);
   const hostsOf = ({ run, signal, progress }: TaskContext): RecoveryHosts => ({
-    cluster: site.cluster,
-    transport: site.diskTransport(run),
+    cluster: driver.cluster,
+    transport: driver.diskTransport(run),
     signal,
     run,
     say: (text) => progress({ kind: 'note', text }),
   });
-  const change = (kind: TaskKind, sentence: string, perform: (work: SiteWork) => Promise<Outcome>): Task =>
+  const change = (
+    kind: TaskKind,
+    sentence: string,
+    perform: (work: RecoveryContext) => Promise<Outcome>,
+  ): Task =>
     repeatableTask(kind, sentence, (context) =>
       perform({ hosts: hostsOf(context), plan, recovery, targets, context }),
     );
 
-  const ofSite = (tasks: readonly SiteTask[] = []): readonly Task[] =>
+  const ofDriver = (tasks: readonly DriverTask[] = []): readonly Task[] =>
     tasks.map(({ id, kind, sentence, perform }) => ({ ...change(kind, sentence, perform), id }));
-  const claim = change('claim-hosts', 'mark the hosts, so that no other recovery changes them', site.claim);
+  const claim = change('claim-hosts', 'mark the hosts, so that no other recovery changes them', driver.claim);
   const copy = change(
     'copy-data',
     `copy the data to ${formatList(targets)}${recovery.sessions?.kind === 'end' ? ', and end all sessions in them' : ''}`,
@@ -62,48 +71,48 @@ export function recoveryTasks(site: RecoverySite, plan: Plan, recovery: Recovery
   );
   const { source } = recovery;
   const isSourceFixed = source.kind === 'backup' || 'path' in source || source.cut !== undefined;
-  const isCopiedEarly = isSourceFixed && site.copiesEarly;
+  const isCopiedEarly = isSourceFixed && driver.copiesEarly;
   return {
     beforeRun: () => [claim, ...(isCopiedEarly ? [copy] : [])],
     beforeStage: () => [
-      ...ofSite(site.beforeStop),
-      change('stop-all', 'stop all surviving servers', (work) => stopAll(site, work)),
+      ...ofDriver(driver.beforeStop),
+      change('stop-all', 'stop all surviving servers', (work) => stopAll(driver, work)),
       change('keep-disks', 'keep the files of each surviving disk', keepDisks),
-      ...ofSite(site.afterKeeping),
+      ...ofDriver(driver.afterKeeping),
       readingTask('compare-disks', 'compare what the stopped disks hold', (context) =>
-        compareDisks(site, hostsOf(context), recovery, requestOf(plan, recovery, context.clusterFile)),
+        compareDisks(driver, hostsOf(context), recovery, requestOf(plan, recovery, context.clusterFile)),
       ),
       ...(isCopiedEarly ? [] : [copy]),
       change(
         'replace-data',
         'give each server the data, a much higher epoch and the new server list',
-        (work) => replaceData(site, work),
+        (work) => replaceData(driver, work),
       ),
-      change('start-all', 'start all servers', site.start),
+      change('start-all', 'start all servers', driver.start),
     ],
     afterStage: () => [
       readingTask(
         'compare-data',
         'compare the data of all servers with each other and with the source',
-        (context) => compareRecoveredData(site, choiceOf(context), targets, limitMs, context),
+        (context) => compareRecoveredData(driver, choiceOf(context), targets, limitMs, context),
       ),
     ],
     afterRun: (stages) => [
-      ...site.lastChecks(stages),
-      change('release-hosts', 'remove the mark of the recovery from the hosts', site.release),
+      ...driver.lastChecks(stages),
+      change('release-hosts', 'remove the mark of the recovery from the hosts', driver.release),
     ],
-    otherRecoveries: (state) => otherRecoveries(site, plan, recovery, state),
+    otherRecoveries: (state) => otherRecoveries(driver, plan, recovery, state),
   };
 }
 
-async function stopAll(site: RecoverySite, work: SiteWork): Promise<Outcome> {
+async function stopAll(driver: RecoveryDriver, work: RecoveryContext): Promise<Outcome> {
   const { hosts, plan, recovery } = work;
-  const obstacle = (await site.stopObstacle(work)) ?? (await purgedSource(site, work));
+  const obstacle = (await driver.stopObstacle(work)) ?? (await purgedSource(driver, work));
   if (obstacle !== null) return obstacle;
   // The operator has not agreed to replace data that clients use.
   if (recovery.leaders.length === 0) {
     const services = await Promise.all(
-      recovery.survivors.map((address) => site.platform.observeService(address, hosts.signal)),
+      recovery.survivors.map((address) => driver.platform.observeService(address, hosts.signal)),
     );
     const [leader] = leadersAmong(
       plan.from,
@@ -115,10 +124,10 @@ async function stopAll(site: RecoverySite, work: SiteWork): Promise<Outcome> {
         'end this recovery with the rollback below, and check the ensemble with `succession status`',
       );
   }
-  return site.stop(work);
+  return driver.stop(work);
 }
 
-function keepDisks({ hosts, recovery }: SiteWork): Promise<Outcome> {
+function keepDisks({ hosts, recovery }: RecoveryContext): Promise<Outcome> {
   // Where hard links are impossible, all old snapshots and logs are copied too.
   const limitMs = diskWorkLimitMs(
     20 * Math.max(0, ...recovery.disks.map((disk) => (isUsable(disk) ? disk.bytes : 0))),
@@ -131,7 +140,7 @@ async function copySource({
   recovery,
   targets,
   context,
-}: SiteWork): Promise<Outcome & { readonly outputs: TaskOutputs }> {
+}: RecoveryContext): Promise<Outcome & { readonly outputs: TaskOutputs }> {
   const source = context.outputs.recoveryChoice?.source ?? recovery.source;
   const outputs: TaskOutputs = {};
   const outcome = await copyData(hosts, source, targets, context, async (content) => {
@@ -151,16 +160,16 @@ async function copySource({
   return { ...outcome, outputs };
 }
 
-function replaceData(site: RecoverySite, work: SiteWork): Promise<Outcome> {
+function replaceData(driver: RecoveryDriver, work: RecoveryContext): Promise<Outcome> {
   const choice = choiceOf(work.context);
   const { epoch, source } = choice;
   const added = clearingLog(
-    site.cluster.zookeeper.version,
+    driver.cluster.zookeeper.version,
     work.recovery,
     choice,
     expectedDigest(choice, work.context.outputs),
   );
-  return site.replace(work, {
+  return driver.replace(work, {
     library: newDataFile({
       epoch,
       added_log: added === null ? '' : `log.${added.zxid.toString(16)} ${added.bytes.toString('base64')}`,

@@ -6,7 +6,7 @@ import type { Address } from '../../model/ensemble.js';
 import { shellFile, type ShellPart } from '../../remote/shell-file.js';
 import type { Transport } from '../../remote/transport.js';
 import { type Ownership, fileLibraries, scriptOutcome, changeLimitMs } from '../actions/change-scripts.js';
-import { setAsideLibrary } from '../storage/retention/keep-or-delete.js';
+import { keepOrDeleteLibrary } from '../storage/retention/keep-or-delete.js';
 import { hostScript } from '../member/host-script.js';
 import { knownServer, type ServerView } from '../host/cluster-spec.js';
 import type { ReadingHosts } from './source/read-sources.js';
@@ -25,7 +25,7 @@ export function recoveryScript(
   script: ShellPart,
   ownership?: Ownership,
 ): string {
-  return hostScript(host, fileLibraries(ownership), setAsideLibrary, claimFile({ run }), script);
+  return hostScript(host, fileLibraries(ownership), keepOrDeleteLibrary, claimFile({ run }), script);
 }
 
 /** Runs a script that needs claim.sh, and neither starts nor stops the server. Never throws. */

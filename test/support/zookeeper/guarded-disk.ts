@@ -37,7 +37,7 @@ export function guardedDisk(files: Files, scene: DiskScene = {}) {
   const [events, recorded]: [string[], KeptDisk[]] = [[], []];
   const space = `1 ${freeKiB} 99999 999 ext4`;
   const keptSpace = keptFreeKiB === undefined ? space : `2 ${keptFreeKiB} 99999 999 ext4`;
-  const site = standInSite({ zk2: 'leader', ...scene.modes }, async (_, script) => {
+  const access = standInSite({ zk2: 'leader', ...scene.modes }, async (_, script) => {
     if (trouble === 'no-shell') return printedBy('', 1);
     const how = /^how='?(\w+)/m.exec(script)?.[1];
     if (how !== undefined) events.push(how);
@@ -57,5 +57,5 @@ export function guardedDisk(files: Files, scene: DiskScene = {}) {
     },
     ...scene.rules,
   };
-  return { site, disks, events, recorded };
+  return { access, disks, events, recorded };
 }

@@ -14,7 +14,7 @@ import {
   strayFileAt,
 } from '../../../src/servers/storage/disk/disk-files.js';
 import * as hostDisks from '../../../src/servers/storage/disk/host-disk.js';
-import type { DiskSite } from '../../../src/servers/storage/history/ensemble-history.js';
+import type { DiskAccess } from '../../../src/servers/storage/disk-access.js';
 import { serverLibrary } from '../../../src/servers/host/shell-libraries.js';
 import type { Files } from './history-files.js';
 import { servedEnd } from './recorded-histories.js';
@@ -99,7 +99,7 @@ export function serviceOf(address: string, mode: ServiceObservation['mode']): Se
 export function standInSite(
   modes: Modes,
   run: Transport['run'] = async () => ({ kind: 'unknown', cause: 'lost', reason: 'no answer' }),
-): DiskSite {
+): DiskAccess {
   return {
     transport: { run, close: () => Promise.resolve() },
     signal: new AbortController().signal,

@@ -5,7 +5,7 @@
 // them is that of 0x55, so it differs from the right one at the end of snapshot.55.
 
 import { join } from 'node:path';
-import { broughtDisk } from '../../../src/servers/backup/open/local-backup.js';
+import { openLocalBackup } from '../../../src/servers/backup/open/local-backup.js';
 import { readDisk } from '../../../src/servers/storage/disk/read-disk.js';
 import { diskBefore } from '../../../src/servers/storage/disk/disk-before-zxid.js';
 
@@ -16,7 +16,7 @@ export const reportedByServer = { znodes: 46, sessions: 4, ephemerals: 8 };
 
 /** The files from the snapshot `start` up to the transaction `last`. */
 export async function mixedTree(start = 0x192n, last = 0x197n) {
-  const folder = await broughtDisk(mixedTreeFolder, new AbortController().signal);
+  const folder = await openLocalBackup(mixedTreeFolder, new AbortController().signal);
   if (folder.kind === 'unknown') throw new Error(folder.reason);
   const at = await diskBefore(folder, last + 1n, start);
   const content = await readDisk(at, { transfer: 'as-needed' });

@@ -1,7 +1,7 @@
 import { type Address, addressesIn, type Ensemble } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { runHostScript, type HostReach } from '../../../servers/host/run-script.js';
+import { runHostScript, type HostClient } from '../../../servers/host/run-script.js';
 import { portLibrary } from '../../../servers/host/blocked-ports.js';
 import { masterLibrary } from '../shell-libraries.js';
 import { openMasterPorts } from './explain-failure.js';
@@ -44,7 +44,7 @@ interface Member {
  * throws.
  */
 export async function electingMembers(
-  hosts: HostReach,
+  hosts: HostClient,
   ensemble: Ensemble,
   newMember: Address,
 ): Promise<Electing> {
@@ -80,7 +80,7 @@ export async function electingMembers(
   };
 }
 
-async function readMember(hosts: HostReach, address: Address, newMember: Address): Promise<Member> {
+async function readMember(hosts: HostClient, address: Address, newMember: Address): Promise<Member> {
   const script = electionScript(address, newMember);
   const answer = await runHostScript(hosts, address, script, { timeoutMs });
   if (answer.kind === 'unknown')

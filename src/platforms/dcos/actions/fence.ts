@@ -5,7 +5,7 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import type { Address } from '../../../model/ensemble.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { runHostScript, type HostReach } from '../../../servers/host/run-script.js';
+import { runHostScript, type HostClient } from '../../../servers/host/run-script.js';
 import { portLibrary } from '../../../servers/host/blocked-ports.js';
 import { openPorts } from '../../../servers/host/open-ports.js';
 import { failed } from '../../../engine/contract/outcome.js';
@@ -50,7 +50,7 @@ export async function fenceMaster(
   return proveFence({ transport, address, others, signal: context.signal }, outcome.evidence);
 }
 
-export interface FenceProof extends HostReach {
+export interface FenceProof extends HostClient {
   /** The fenced master. */
   readonly address: Address;
   /** The masters that can try to reach it, in the order in which they are asked. */

@@ -21,7 +21,7 @@ import {
 import { configurationFor } from './activation.js';
 import { electingMembers } from './electing-members.js';
 import { runHostAction } from './run-action.js';
-import { setAsideLibrary } from '../../../servers/storage/retention/keep-or-delete.js';
+import { keepOrDeleteLibrary } from '../../../servers/storage/retention/keep-or-delete.js';
 
 const wipe = shellFile(new URL('../shell/lib/wipe.sh', import.meta.url));
 const installerPreflight = shellFile(new URL('../shell/lib/installer-preflight.sh', import.meta.url));
@@ -45,7 +45,7 @@ export const installLibraries: ShellPart = [
   stopLibrary,
   resolversLibrary,
   attributesLibrary,
-  setAsideLibrary,
+  keepOrDeleteLibrary,
   wipe({}),
   installerPreflight({}),
   ipDetectLibrary,

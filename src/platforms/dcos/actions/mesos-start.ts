@@ -4,7 +4,7 @@ import type { Action } from '../../../engine/contract/action.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { shellScript, shellFile } from '../../../remote/shell-file.js';
-import { runHostScript, type HostReach } from '../../../servers/host/run-script.js';
+import { runHostScript, type HostClient } from '../../../servers/host/run-script.js';
 import { masterLibrary } from '../shell-libraries.js';
 
 const mesosQuorum = shellFile(new URL('../shell/lib/mesos-quorum.sh', import.meta.url));
@@ -23,7 +23,7 @@ const timeoutMs = 45_000;
  * order. The wait costs nothing: an empty replica can't recover without a quorum either.
  */
 export function withEmptyReplicaLast(
-  hosts: HostReach,
+  hosts: HostClient,
   action: Action,
   act: () => Promise<Outcome>,
 ): Promise<Outcome> {
@@ -36,7 +36,7 @@ export function withEmptyReplicaLast(
 
 /** The same for one master. `list`: as in hold-empty-replica.sh. */
 export async function withMesosAfterVoters(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   list: string,
   act: () => Promise<Outcome>,
@@ -61,7 +61,7 @@ export async function withMesosAfterVoters(
  * Left alone, a stuck leader ends after 60 s, and systemd starts it 15 s later. Its successor is elected after 10 s, and so can
  * lack a vote too. A restart brings the replica back before that election.
  */
-export async function restartMesosMaster(hosts: HostReach, address: Address): Promise<string | null> {
+export async function restartMesosMaster(hosts: HostClient, address: Address): Promise<string | null> {
   const answer = await runHostScript(hosts, address, shellScript(masterLibrary, restart({})), { timeoutMs });
   if (answer.kind === 'unknown') return answer.reason;
   return answer.values.get('ended') === 'yes' ? null : `the process on ${address} was not seen to end`;

@@ -10,7 +10,7 @@ import { startMaster } from './start.js';
 import { stopMaster } from './stop.js';
 import { switchMasterList } from './switch-list.js';
 
-/** Takes one action on one master. Each action can be killed at any point and repeated. `freed`: see `guardDisk`. Never throws. */
+/** Takes one action on one master. Each action can be killed at any point and repeated. `freed`: see `keepDiskIfNeeded`. Never throws. */
 export function performOnMaster(
   hosts: DcosHosts,
   action: Action,

@@ -7,7 +7,7 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import type { HostReach } from '../../../servers/host/run-script.js';
+import type { HostClient } from '../../../servers/host/run-script.js';
 import { diskMarksLibrary } from '../../../servers/actions/reboot/boot-id.js';
 import { rebootFaults } from '../../../servers/actions/reboot/reboot-faults.js';
 import { type RebootedHost, rebootHost } from '../../../servers/actions/reboot/reboot-host.js';
@@ -65,7 +65,7 @@ export function rebootMaster(
 
 /** What keeps the masters of the plan from a safe reboot. */
 export function masterRebootFaults(
-  reach: HostReach,
+  reach: HostClient,
   { from, gone, stages }: PlannedSteps,
 ): Promise<readonly HostProblem[]> {
   const masters = addressesIn(from).filter((address) => !gone.includes(address));

@@ -5,7 +5,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { activeUnits, forgetDetached, runDetached } from '../../../remote/detached.js';
 import { pause } from '../../../remote/pause.js';
 import type { Transport } from '../../../remote/transport.js';
-import type { HostReach } from '../../../servers/host/run-script.js';
+import type { HostClient } from '../../../servers/host/run-script.js';
 import { actionReport } from '../../../servers/host/shell-libraries.js';
 import { explainFailure } from './explain-failure.js';
 
@@ -55,7 +55,7 @@ export async function runHostAction(
  * script decides by the state that it finds there.
  */
 async function awaitEarlierActions(
-  { transport, signal }: HostReach,
+  { transport, signal }: HostClient,
   address: Address,
   unit: string,
   limitMs: number,

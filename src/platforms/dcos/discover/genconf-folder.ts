@@ -11,7 +11,7 @@ import { requestJson } from '../../../clients/http.js';
 import { decodedText } from '../../../cluster-file/decoded-text.js';
 import { jsonIn } from '../../../model/json-text.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { runHostScript, type HostReach, textAt } from '../../../servers/host/run-script.js';
+import { runHostScript, type HostClient, textAt } from '../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import { versionIn } from '../tasks/configuration/generator.js';
 import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
@@ -120,7 +120,7 @@ export async function localGenconf(path: string): Promise<Checked<GenconfFolder>
 
 /** Reads a folder of the bootstrap node. */
 export async function remoteGenconf(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   directory: string,
 ): Promise<Checked<GenconfFolder>> {
@@ -148,7 +148,7 @@ const versionSchema = z.object({ version: z.string() });
  * The version that a master reports: over HTTP if Admin Router allows it, otherwise over SSH. Null: none
  * does.
  */
-export async function runningVersion(hosts: HostReach, masters: readonly Address[]): Promise<string | null> {
+export async function runningVersion(hosts: HostClient, masters: readonly Address[]): Promise<string | null> {
   const answers = await Promise.all(
     masters.map((master) =>
       requestJson(`http://${master}/dcos-metadata/dcos-version.json`, versionSchema, {

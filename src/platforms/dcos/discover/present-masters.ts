@@ -2,7 +2,7 @@
 
 import type { Address } from '../../../model/ensemble.js';
 import { parseAddress } from '../../../model/address.js';
-import { type HostReach, textAt } from '../../../servers/host/run-script.js';
+import { type HostClient, textAt } from '../../../servers/host/run-script.js';
 import { masterListIn } from '../tasks/agents/agent-host.js';
 import { listInWords, sameAddresses } from '../tasks/configuration/config-yaml.js';
 import { optionsOfEdit } from '../tasks/configuration/master-list.js';
@@ -14,7 +14,7 @@ interface PresentMasters {
 }
 
 /** The list that the hosts of config.yaml run with. `listed` stays if they disagree, or none answers. */
-export async function presentMasters(hosts: HostReach, listed: readonly Address[]): Promise<PresentMasters> {
+export async function presentMasters(hosts: HostClient, listed: readonly Address[]): Promise<PresentMasters> {
   const readings = await Promise.all(listed.map((host) => listOn(hosts, host)));
   const known = readings.filter((reading) => reading.kind === 'known');
   const [first] = known;
@@ -55,7 +55,7 @@ type ListReading =
   | { readonly kind: 'known'; readonly host: Address; readonly masters: readonly Address[] }
   | { readonly kind: 'unknown'; readonly reason: string };
 
-async function listOn(hosts: HostReach, host: Address): Promise<ListReading> {
+async function listOn(hosts: HostClient, host: Address): Promise<ListReading> {
   const path = '/opt/mesosphere/etc/master_list';
   const file = await textAt(hosts, host, path);
   if (file.kind === 'unknown') return file;

@@ -5,12 +5,12 @@ import { hostFault, type HostProblem } from '../../../engine/contract/host-probl
 import type { Address } from '../../../model/ensemble.js';
 import type { CheckContext } from '../../../engine/contract/task.js';
 import type { NewConfiguration } from '../../../planner/plan.js';
-import type { HostReach } from '../../../servers/host/run-script.js';
+import type { HostClient } from '../../../servers/host/run-script.js';
 import { blockedBy, installedHosts, type ListedPlan, runningMasters } from '../tasks/agents/agent-rounds.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { type MesosAccess, mesosAccess } from '../observe/services/mesos-access.js';
 
-export interface Preflight extends DcosHosts, HostReach {
+export interface Preflight extends DcosHosts, HostClient {
   readonly access: MesosAccess;
   readonly plan: ListedPlan;
   /** Members that are not down. */

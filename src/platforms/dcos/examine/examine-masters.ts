@@ -16,7 +16,7 @@ import {
   serverScript,
   troubleScript,
 } from '../../../servers/member/read-server.js';
-import { type HostReach, type KnownHost, readServer } from '../../../servers/host/run-script.js';
+import { type HostClient, type KnownHost, readServer } from '../../../servers/host/run-script.js';
 import { masterRebootFaults } from '../actions/reboot.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { masterLibrary } from '../shell-libraries.js';
@@ -26,7 +26,7 @@ import { findUsedHosts } from './used-hosts.js';
 import { clientPort } from '../master-ports.js';
 import { conditionOf } from '../../../model/member-condition.js';
 import type { DiskOwner } from '../../../servers/storage/disk/host-disk.js';
-import type { DiskSite } from '../../../servers/storage/history/ensemble-history.js';
+import type { DiskAccess } from '../../../servers/storage/disk-access.js';
 import { plannedDiskProblems } from '../../../servers/storage/retention/planned-retention.js';
 
 const readLogFile = shellFile(new URL('../shell/master/read-log.sh', import.meta.url));
@@ -42,7 +42,7 @@ const start = [masterLibrary, 'find_zookeeper; pid=$zookeeper_pid'];
 
 /** Read-only. */
 export async function examineMasters(
-  source: DcosHosts & DiskSite,
+  source: DcosHosts & DiskAccess,
   request: ExamRequest,
 ): Promise<Examination> {
   const { plan, added = [] } = request;
@@ -75,7 +75,7 @@ export function masterDisk(address: Address): DiskOwner {
 }
 
 async function readMaster(
-  hosts: HostReach,
+  hosts: HostClient,
   service: ServiceObservation,
 ): Promise<KnownHost<CheckedMember> | HostUnknown> {
   const { address } = service;

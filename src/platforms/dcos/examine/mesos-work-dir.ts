@@ -6,7 +6,7 @@ import * as z from 'zod';
 import { hostHint, type HostProblem, hostFault, ofNewMember } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { type HostReach, printed, readHost } from '../../../servers/host/run-script.js';
+import { type HostClient, printed, readHost } from '../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import { mapConcurrent } from '../../../remote/map-concurrent.js';
 import type { DcosHosts } from '../cluster-file.js';
@@ -29,7 +29,7 @@ export function mesosWorkDir(content: ConfigDocument['content'], version: string
 
 /** Checks the disk of a moved work folder on the hosts that a run installs. Read-only; never throws. */
 export async function workDirProblems(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   masters: readonly Address[],
   fresh: readonly Address[],
 ): Promise<readonly HostProblem[]> {

@@ -14,7 +14,7 @@ import {
   resolversLibrary,
   servedScriptsLibrary,
 } from '../shell-libraries.js';
-import { type HostReach, type KnownHost, printed, readHost } from '../../../servers/host/run-script.js';
+import { type HostClient, type KnownHost, printed, readHost } from '../../../servers/host/run-script.js';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 
 const hostFacts = shellFile(new URL('../shell/lib/host-facts.sh', import.meta.url));
@@ -71,7 +71,7 @@ const nodeScript = shellScript(hostFactsLibrary, readNode({}));
 export type NodeReading = KnownHost<z.infer<typeof nodeSchema>>;
 
 /** Asks a master or an agent. Read-only; never throws. */
-export function readClusterNode(hosts: HostReach, address: Address): Promise<NodeReading | HostUnknown> {
+export function readClusterNode(hosts: HostClient, address: Address): Promise<NodeReading | HostUnknown> {
   return readHost(hosts, address, nodeScript, nodeSchema, { timeoutMs: 90_000 });
 }
 
@@ -92,7 +92,7 @@ export interface BootstrapReading extends KnownHost<z.infer<typeof bootstrapSche
 }
 
 /** Asks the bootstrap node. Read-only; never throws. */
-export async function readBootstrap(hosts: DcosHosts & HostReach): Promise<BootstrapReading | HostUnknown> {
+export async function readBootstrap(hosts: DcosHosts & HostClient): Promise<BootstrapReading | HostUnknown> {
   const { bootstrap } = hosts.cluster;
   const script = shellScript(outputLibrary, servedScriptsLibrary, readBootstrapFile(bootstrap));
   const [reading, genconf] = await Promise.all([
@@ -133,7 +133,7 @@ export type NewMasterReading = KnownHost<z.infer<typeof newMasterSchema>>;
 
 /** Asks a host that will become a master, with the bootstrap node's `ip-detect`. Read-only; never throws. */
 export function readNewMaster(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   { url, ipDetect }: BootstrapReading,
 ): Promise<NewMasterReading | HostUnknown> {
@@ -159,7 +159,7 @@ export interface ClockReading {
  * Reads only the time, counted from the end of the login: a short round trip gives a small error. Never
  * throws.
  */
-export async function readClock(hosts: HostReach, address: Address): Promise<ClockReading | HostUnknown> {
+export async function readClock(hosts: HostClient, address: Address): Promise<ClockReading | HostUnknown> {
   const script = shellScript(outputLibrary, readClockFile({}));
   let startedAt = Date.now();
   const onStart = (): void => void (startedAt = Date.now());

@@ -9,7 +9,7 @@ import { type Address, addressesIn, type Ensemble, idOf, quorumOf } from '../../
 import { quote } from '../../../remote/quote.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { compact } from '../../../model/compact.js';
-import { type HostReach, type KnownHost, printed, readHost } from '../../../servers/host/run-script.js';
+import { type HostClient, type KnownHost, printed, readHost } from '../../../servers/host/run-script.js';
 import { mapConcurrent } from '../../../remote/map-concurrent.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { readBootstrapConfig } from '../tasks/configuration/genconf-files.js';
@@ -53,7 +53,7 @@ type HostFiles = KnownHost<z.infer<typeof answerSchema>>;
  * Read-only; never throws.
  */
 export async function findUsedHosts(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   added: readonly Address[],
   ours: Ensemble,
 ): Promise<readonly NewHostFinding[]> {
@@ -130,7 +130,7 @@ function useInCluster(host: HostFiles, ours: Ensemble): UsedHost | null {
 }
 
 /** The cluster file and the plan can be out of date, so the masters are asked whether they list the host. */
-async function useAsOurMaster(hosts: HostReach, host: HostFiles, ours: Ensemble): Promise<UsedHost | null> {
+async function useAsOurMaster(hosts: HostClient, host: HostFiles, ours: Ensemble): Promise<UsedHost | null> {
   const { address } = host;
   if (!host.list.includes(address)) return null;
   const answers = await mapConcurrent(addressesIn(ours), (master) => observeMaster(hosts, master));

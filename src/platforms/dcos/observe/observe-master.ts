@@ -9,7 +9,7 @@ import {
 import { parseServersSpec } from '../../../clients/exhibitor.js';
 import { serverIdIn } from '../../../clients/zookeeper/server-lines.js';
 import type { HostObservation, HostUnknown } from '../../../engine/contract/observation.js';
-import { type HostReach, printed, readServer } from '../../../servers/host/run-script.js';
+import { type HostClient, printed, readServer } from '../../../servers/host/run-script.js';
 import { namedList } from '../../../servers/member/zoo-cfg/named-list.js';
 import { brokenAssumptionIn } from '../../../servers/member/zoo-cfg/proof-assumptions.js';
 import { type ListFormat, readServerList } from '../../../servers/member/zoo-cfg/server-list.js';
@@ -51,7 +51,7 @@ export type MasterAnswer = z.infer<typeof answerSchema>;
 
 /** Observes Exhibitor, ZooKeeper and the configuration of a master. Read-only; never throws. */
 export async function observeMaster(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
 ): Promise<HostObservation | HostUnknown> {
   const place = { address, dial: address };

@@ -6,7 +6,7 @@ import type { RecoverySource } from '../../../planner/recovery/recovery.js';
 import { pause } from '../../../remote/pause.js';
 import { sizeOf } from '../../../servers/storage/disk/disk-files.js';
 import { checkConnections } from '../../../servers/host/check-connections.js';
-import type { HostReach } from '../../../servers/host/run-script.js';
+import type { HostClient } from '../../../servers/host/run-script.js';
 import { checkSpace, isOnDevice } from '../../../servers/recovery/preflight/check-target.js';
 import type { CheckedSource } from '../../../servers/recovery/source/find-source.js';
 import type { AnsweringHost } from '../../../servers/recovery/preflight/host-state.js';
@@ -41,7 +41,7 @@ import { installedPackageScript, servedScript } from '../tasks/configuration/ser
 import { operatorFileProblems } from '../tasks/operator-files/check-files.js';
 import type { MasterPlace } from './master-servers.js';
 
-type Hosts = DcosHosts & HostReach;
+type Hosts = DcosHosts & HostClient;
 
 export interface RecoveredMasters {
   readonly survivors: readonly AnsweringHost[];
@@ -203,7 +203,7 @@ async function installerProblems(
 
 /** A master that an unfinished run has added or removed has replicas too, which could vote beside the recovered ones. */
 export async function strayMasterProblems(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   isGone: boolean,
 ): Promise<readonly HostProblem[]> {

@@ -6,11 +6,15 @@ import { type Address, describeEnsemble } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import type { Recovery } from '../../../planner/recovery/recovery.js';
 import { type ShellPart, shellFile, shellScript } from '../../../remote/shell-file.js';
-import { markDisks, unmarkDisks } from '../../../servers/recovery/marker-files.js';
+import { writeMarkerFiles, removeMarkerFiles } from '../../../servers/recovery/marker-files.js';
 import { withSecondTry } from '../../../engine/recovery/late-answers.js';
 import { onEachHost, runOn } from '../../../servers/recovery/run-on-hosts.js';
 import { wantedSourceOf } from '../../../servers/recovery/recovery-request.js';
-import type { RecoverySite, SiteTask, SiteWork } from '../../../servers/recovery/recovery-driver.js';
+import type {
+  RecoveryDriver,
+  DriverTask,
+  RecoveryContext,
+} from '../../../servers/recovery/recovery-driver.js';
 import { installLibraries, masterInstallMs } from '../actions/install.js';
 import { withMesosAfterVoters } from '../actions/mesos-start.js';
 import { runHostAction } from '../actions/run-action.js';
@@ -35,13 +39,13 @@ const replaceFile = shellFile(new URL('./shell/replace-master-data.sh', import.m
 
 const libraries: ShellPart = [masterLibrary, stopLibrary];
 
-export function masterRecoverySite(
+export function masterDriver(
   dcos: DcosHosts,
   platform: Platform,
   { source, installs = [] }: Recovery,
-): RecoverySite {
+): RecoveryDriver {
   const { cluster, transport } = dcos;
-  const install: SiteTask = {
+  const install: DriverTask = {
     id: 'install-masters',
     kind: 'install-masters',
     sentence: `install DC/OS on ${formatList(installs)}, without a start of ZooKeeper or Mesos`,
@@ -53,7 +57,7 @@ export function masterRecoverySite(
     transport,
     diskTransport: () => transport,
     copiesEarly: true,
-    claim: markDisks,
+    claim: writeMarkerFiles,
     beforeStop: installs.length === 0 ? [] : [install],
     stopObstacle: () => Promise.resolve(null),
     stop: (work) =>
@@ -90,24 +94,27 @@ export function masterRecoverySite(
       ),
     ],
     // A machine that got DC/OS and no data stays held.
-    release: unmarkDisks,
+    release: removeMarkerFiles,
     // No master is given up: a new machine takes its address.
     lostAmong: () => Promise.resolve([]),
   };
 }
 
 /** Under the id of an earlier attempt, a host would only repeat its result. */
-function attemptOf({ context: { id, now, outputs, signal }, hosts: { say } }: SiteWork): ActionContext {
+function attemptOf({
+  context: { id, now, outputs, signal },
+  hosts: { say },
+}: RecoveryContext): ActionContext {
   return { id: `${id}.${now()}`, outputs, signal, say };
 }
 
-function hold({ hosts }: SiteWork, address: Address): Promise<Outcome> {
+function hold({ hosts }: RecoveryContext, address: Address): Promise<Outcome> {
   return runOn(hosts, address, [libraries, holdFile({})]);
 }
 
 async function installMasters(
   dcos: DcosHosts,
-  work: SiteWork,
+  work: RecoveryContext,
   installs: readonly Address[],
 ): Promise<Outcome> {
   const { hosts, plan, recovery, targets } = work;
@@ -139,7 +146,7 @@ async function installMasters(
   );
 }
 
-function startRecovered(dcos: DcosHosts, work: SiteWork, address: Address): Promise<Outcome> {
+function startRecovered(dcos: DcosHosts, work: RecoveryContext, address: Address): Promise<Outcome> {
   const start = (): Promise<Outcome> =>
     inTurn(
       () => runOn(work.hosts, address, [libraries, freeFile({})]),

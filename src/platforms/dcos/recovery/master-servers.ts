@@ -6,9 +6,9 @@ import { type Address, sortedEnsemble } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { backupsFolder } from '../../../servers/storage/copies/backup-folder.js';
 import { spaceLibrary, spaceSchema } from '../../../servers/host/free-space.js';
-import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
+import { type HostClient, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import type { WantedSource } from '../../../servers/recovery/recovery-request.js';
-import type { Site } from '../../../servers/host/cluster-spec.js';
+import type { ClusterSpec } from '../../../servers/host/cluster-spec.js';
 import type { DcosCluster } from '../cluster-file.js';
 import { masterPaths, masterServerPorts } from '../examine/examine-masters.js';
 import { clientPort } from '../master-ports.js';
@@ -18,7 +18,7 @@ import { clusterVersion } from '../versions.js';
 const readPlaceFile = shellFile(new URL('./shell/read-master-place.sh', import.meta.url));
 
 /** A source can be the backup on a former master. */
-export function masterServers(cluster: DcosCluster, source: WantedSource): Site {
+export function masterServers(cluster: DcosCluster, source: WantedSource): ClusterSpec {
   const holders = source.kind === 'backup' && source.host !== null ? [source.host] : [];
   const { configuration, data, log } = masterPaths;
   return {
@@ -46,7 +46,7 @@ const placeSchema = z.object({
 export type MasterPlace = KnownHost<z.infer<typeof placeSchema>>;
 
 /** Read-only; never throws. */
-export function readMasterPlace(hosts: HostReach, address: Address): Promise<MasterPlace | HostUnknown> {
+export function readMasterPlace(hosts: HostClient, address: Address): Promise<MasterPlace | HostUnknown> {
   const script = shellScript(masterLibrary, spaceLibrary, readPlaceFile({}));
   return readServer(hosts, { address, dial: address }, script, placeSchema);
 }

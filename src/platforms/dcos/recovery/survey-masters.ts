@@ -20,7 +20,7 @@ import {
   surveyResult,
   withDisks,
 } from '../../../servers/recovery/preflight/survey-result.js';
-import type { Site } from '../../../servers/host/cluster-spec.js';
+import type { ClusterSpec } from '../../../servers/host/cluster-spec.js';
 import type { DcosCluster, DcosHosts } from '../cluster-file.js';
 import { storesOf } from '../tasks/databases/stores.js';
 import { recoveredMasterProblems, strayMasterProblems } from './check-masters.js';
@@ -45,7 +45,7 @@ export async function surveyMasters(
   platform: Platform,
   request: RecoveryRequest,
   history: LocalHistory,
-): Promise<RecoverySurvey<Site>> {
+): Promise<RecoverySurvey<ClusterSpec>> {
   const { masters } = dcos.cluster;
   const { gone } = request;
   const strays = history.changedHosts.filter((address) => !masters.includes(address));

@@ -10,7 +10,7 @@ import type { SetHosts } from '../observe/set-hosts.js';
 import { resizeStep } from './await-chart.js';
 import { evictLeader } from './evict-leader.js';
 import { emptyDisk, holdPod, releasePod } from './hold-pod.js';
-import { type PodWork, type Unfinished, unfinished } from './pod-context.js';
+import { type PodContext, type Unfinished, unfinished } from './pod-context.js';
 import { awaitNewPod, evict, journalledPod } from './replace-pod.js';
 import { keepBeforeStart } from './keep-pod-disks.js';
 import { restartContainer } from './restart-container.js';
@@ -29,7 +29,7 @@ export async function actOnPod(hosts: SetHosts, action: Action, context: ActionC
 }
 
 async function actOnJournalledPod(
-  work: PodWork,
+  work: PodContext,
   action: Action,
   instance: string | undefined,
 ): Promise<Outcome> {
@@ -48,14 +48,14 @@ async function actOnJournalledPod(
 }
 
 /** The journalled pod is gone. The run must observe the next one before it does anything to it. */
-async function afterOtherPod(work: PodWork): Promise<Unfinished> {
+async function afterOtherPod(work: PodContext): Promise<Unfinished> {
   return (
     (await awaitNewPod(work)) ??
     unfinished('unknown', 'the pod was replaced before this step', 'resume the run')
   );
 }
 
-async function actOn(work: PodWork, pod: Pod, action: Action): Promise<Unfinished | null> {
+async function actOn(work: PodContext, pod: Pod, action: Action): Promise<Unfinished | null> {
   if (action.kind === 'stop' || action.kind === 'fence') return holdPod(work, pod);
   if (action.kind === 'install' && action.leftovers === 'wipe')
     return (
@@ -79,7 +79,7 @@ async function actOn(work: PodWork, pod: Pod, action: Action): Promise<Unfinishe
  * Only a `restart` ends the leader's server first. In `update zk-2`, Kubernetes would start that container again with the
  * former server list, and the proof counts such a start as a fault.
  */
-function evictFor(work: PodWork, pod: Pod, action: Action): Promise<Unfinished | null> {
+function evictFor(work: PodContext, pod: Pod, action: Action): Promise<Unfinished | null> {
   const successors = action.kind === 'restart' ? action.successors : undefined;
   return successors === undefined ? evict(work, pod) : evictLeader(work, pod, successors);
 }

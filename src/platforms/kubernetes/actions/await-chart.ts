@@ -10,7 +10,7 @@ import type { SetView } from '../api/read-set.js';
 import { listIn, wrongPodFinding } from '../examine/resize-obstacles.js';
 import { setObstacles } from '../examine/set-obstacles.js';
 import { listValue } from './list-value.js';
-import { awaitPod, claimObstacle, type PodWork, type Unfinished, unfinished } from './pod-context.js';
+import { awaitPod, claimObstacle, type PodContext, type Unfinished, unfinished } from './pod-context.js';
 import { awaitNewPod } from './replace-pod.js';
 
 /** An operator who needs longer resumes the run. */
@@ -18,7 +18,7 @@ const operatorLimitMs = 1_800_000;
 
 /** `chart-ready`: the chart was as the action needs it, and the pod still awaits that action. Null: the step is done. */
 export async function resizeStep(
-  work: PodWork,
+  work: PodContext,
   resize: Resize,
   action: Action,
 ): Promise<'chart-ready' | Unfinished | null> {
@@ -71,7 +71,7 @@ interface ChartChange {
   readonly isListFree: boolean;
 }
 
-function awaitValues(work: PodWork, resize: Resize, change: ChartChange): Promise<Unfinished | null> {
+function awaitValues(work: PodContext, resize: Resize, change: ChartChange): Promise<Unfinished | null> {
   const { hosts, context } = work;
   const { needed, isListFree } = change;
   const request = `set OnDelete, ${describeValues(needed)}`;
@@ -100,7 +100,7 @@ function awaitValues(work: PodWork, resize: Resize, change: ChartChange): Promis
 
 /** The run does not ask, or wait, for a change of the chart that would end a pod whose claim is deleted. */
 async function leavingClaimObstacle(
-  work: PodWork,
+  work: PodContext,
   { set, pods }: SetView,
   needed: ChartValues,
 ): Promise<Unfinished | null> {
@@ -110,7 +110,7 @@ async function leavingClaimObstacle(
 
 /** What is at risk, if the operator has applied something else. */
 function wrongChange(
-  { hosts }: PodWork,
+  { hosts }: PodContext,
   resize: Resize,
   view: SetView,
   { before, needed }: ChartChange,
@@ -133,7 +133,7 @@ function riskOfReplicas(replicas: number, before: ChartValues, needed: ChartValu
   return `the StatefulSet has replicas: ${replicas}, not ${needed.replicas}, so ${risk}`;
 }
 
-function awaitNoPod(work: PodWork): Promise<Unfinished | null> {
+function awaitNoPod(work: PodContext): Promise<Unfinished | null> {
   const { hosts, address, context, api } = work;
   return awaitPod(work, `check its node: ${kubectlLine(api.place, 'describe', 'pod', address)}`, async () => {
     const answer = await hosts.view(context.signal, 0);

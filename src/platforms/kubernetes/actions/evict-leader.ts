@@ -6,10 +6,10 @@
 
 import type { Address } from '../../../model/ensemble.js';
 import { withLimit } from '../../../time/limit.js';
-import { awaitSuccessor } from '../../../servers/actions/await-new-leader.js';
+import { awaitNewLeader } from '../../../servers/actions/await-new-leader.js';
 import type { Pod } from '../api/objects.js';
 import { endServer } from './pod-server.js';
-import type { PodWork, Unfinished } from './pod-context.js';
+import type { PodContext, Unfinished } from './pod-context.js';
 import { evict } from './replace-pod.js';
 
 /** Kubernetes starts the container again meanwhile, so a longer wait would end a member that serves. */
@@ -17,7 +17,7 @@ const electionLimitMs = 5000;
 
 /** The server ends only if the disruption budget allows the eviction. If `kill` fails, the eviction causes the election. */
 export async function evictLeader(
-  work: PodWork,
+  work: PodContext,
   pod: Pod,
   successors: readonly Address[],
 ): Promise<Unfinished | null> {
@@ -26,7 +26,7 @@ export async function evictLeader(
   if (refusal !== null) return refusal;
   await endServer(work);
   await withLimit({ limitMs: electionLimitMs, stop: context.signal }, ({ signal }) =>
-    awaitSuccessor(hosts.reach, successors, 'restarting', signal),
+    awaitNewLeader(hosts.reach, successors, 'restarting', signal),
   );
   // The kubelet updates the pod while its container starts again. If that happens during an eviction, the API server refuses
   // although the budget allows it (eviction.go in Kubernetes). After `unknown`, the run observes again and repeats the step.

@@ -89,7 +89,7 @@ async function eventsOf(
     events.includes(claimGoesAt ?? '') ? [hostFault('zk-0', 'its claim was deleted', '')] : [],
   );
   vi.spyOn(guard, 'diskInDanger').mockResolvedValue({} as never);
-  vi.spyOn(guard, 'guardDisk').mockImplementation(async (...[, , , act]) =>
+  vi.spyOn(guard, 'keepDiskIfNeeded').mockImplementation(async (...[, , , act]) =>
     passes('guard') ? act('disk-7') : failed('no', ''),
   );
   vi.spyOn(podDisks, 'withDiskReaders').mockImplementation(({ hosts: { transport } }, work) =>

@@ -8,7 +8,7 @@ import { oneLine } from '../../../model/visible.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { runHostScript } from '../../../servers/host/run-script.js';
 import { serverLibrary } from '../../../servers/host/shell-libraries.js';
-import { setAsideLibrary } from '../../../servers/storage/retention/keep-or-delete.js';
+import { keepOrDeleteLibrary } from '../../../servers/storage/retention/keep-or-delete.js';
 import { fullQuotaIn } from '../admission/quota.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
@@ -19,7 +19,7 @@ import {
   awaitPod,
   claimObstacle,
   podLimitMs,
-  type PodWork,
+  type PodContext,
   type Unfinished,
   unfinished,
 } from './pod-context.js';
@@ -32,8 +32,8 @@ import {
   secondPodRemedy,
   type SecondPodUse,
 } from './second-pod.js';
-import { podDiskSite, throughSecondPods } from './pod-disk-access.js';
-import { guardDisk } from '../../../servers/storage/retention/keep-before-change.js';
+import { podDiskAccess, throughSecondPods } from './pod-disk-access.js';
+import { keepDiskIfNeeded } from '../../../servers/storage/retention/keep-before-change.js';
 
 const emptyDiskFile = shellFile(new URL('./shell/empty-disk.sh', import.meta.url), [
   'data',
@@ -45,7 +45,7 @@ const emptyDiskFile = shellFile(new URL('./shell/empty-disk.sh', import.meta.url
 ]);
 
 /** Returns when the node has reported that all containers have ended. A pod that is not Ready needs no leave of a budget. */
-export async function holdPod(work: PodWork, pod: Pod): Promise<Unfinished | null> {
+export async function holdPod(work: PodContext, pod: Pod): Promise<Unfinished | null> {
   const { api, context } = work;
   const held = await addHold(api, pod, context.run ?? context.id);
   if (held.kind === 'failed') return afterFailure(held);
@@ -59,17 +59,17 @@ export async function holdPod(work: PodWork, pod: Pod): Promise<Unfinished | nul
   return refusal ?? awaitHeld(work);
 }
 
-export function awaitHeld(work: PodWork): Promise<Unfinished | null> {
+export function awaitHeld(work: PodContext): Promise<Unfinished | null> {
   const remedy = `check its node: ${kubectlLine(work.api.place, 'describe', 'pod', work.address)}`;
   return awaitPod(work, remedy, () => whyNotHeld(work));
 }
 
-export async function deleted({ api }: PodWork, pod: Pod): Promise<Unfinished | null> {
+export async function deleted({ api }: PodContext, pod: Pod): Promise<Unfinished | null> {
   const answer = await deletePod(api, pod);
   return answer.kind === 'failed' ? afterFailure(answer) : null;
 }
 
-async function whyNotHeld({ hosts, address, context }: PodWork): Promise<string | Unfinished | null> {
+async function whyNotHeld({ hosts, address, context }: PodContext): Promise<string | Unfinished | null> {
   const answer = await hosts.view(context.signal, 0);
   if (answer.kind === 'failed') return answer.reason;
   if (answer.value.pods.get(address)?.metadata.uid !== context.instance)
@@ -79,7 +79,7 @@ async function whyNotHeld({ hosts, address, context }: PodWork): Promise<string 
 }
 
 /** The second pod ends first: a script that an earlier process has left in it must not run beside the server. */
-export async function releasePod(work: PodWork, pod: Pod): Promise<Unfinished | null> {
+export async function releasePod(work: PodContext, pod: Pod): Promise<Unfinished | null> {
   const hasPodEnded = pod.metadata.deletionTimestamp !== undefined;
   const obstacle = (await removeSecondPod(work)) ?? (hasPodEnded ? await claimObstacle(work, pod) : null);
   if (obstacle !== null) return obstacle;
@@ -90,7 +90,7 @@ export async function releasePod(work: PodWork, pod: Pod): Promise<Unfinished | 
 /** Before each of these deletions, the API server has answered a read. So it is not merely away. */
 const maxFailedDeletions = 8;
 
-export function removeSecondPod(work: PodWork): Promise<Unfinished | null> {
+export function removeSecondPod(work: PodContext): Promise<Unfinished | null> {
   const { api, address } = work;
   const name = secondPodName(address);
   let failedDeletions = 0;
@@ -114,13 +114,17 @@ export function removeSecondPod(work: PodWork): Promise<Unfinished | null> {
 }
 
 /** Empties the claims of a held pod, unless this stage has done so. */
-export async function emptyDisk(work: PodWork, pod: Pod, action: InstallAction): Promise<Unfinished | null> {
+export async function emptyDisk(
+  work: PodContext,
+  pod: Pod,
+  action: InstallAction,
+): Promise<Unfinished | null> {
   const { hosts, address, context } = work;
   const obstacle = await renewSecondPod(work, pod, 'write');
   if (obstacle !== null) return obstacle;
-  const site = podDiskSite(hosts, throughSecondPods(hosts, new Set([address])), context.signal);
-  const outcome = await guardDisk(
-    site,
+  const access = podDiskAccess(hosts, throughSecondPods(hosts, new Set([address])), context.signal);
+  const outcome = await keepDiskIfNeeded(
+    access,
     action,
     context.disks,
     async (freed) => (await removeFiles(work, pod, action, freed)) ?? { kind: 'done', evidence: [] },
@@ -129,7 +133,7 @@ export async function emptyDisk(work: PodWork, pod: Pod, action: InstallAction):
 }
 
 async function removeFiles(
-  work: PodWork,
+  work: PodContext,
   pod: Pod,
   { ensemble, stamp, leftovers }: InstallAction,
   freed: string,
@@ -150,7 +154,7 @@ async function removeFiles(
     leftovers,
     freed,
   };
-  const script = shellScript(serverLibrary, setAsideLibrary, emptyDiskFile(values));
+  const script = shellScript(serverLibrary, keepOrDeleteLibrary, emptyDiskFile(values));
   const reach = { transport: hosts.transport, signal: context.signal };
   const answer = await runHostScript(reach, secondPodName(address), script, { timeoutMs: podLimitMs });
   if (answer.kind === 'answered') return null;
@@ -164,7 +168,7 @@ async function removeFiles(
 /** A quota learns a moment later that the held pod has ended. */
 const quotaLagMs = 30_000;
 
-function admitSecondPod(work: PodWork, pod: Pod, use: SecondPodUse): Promise<Unfinished | null> {
+function admitSecondPod(work: PodContext, pod: Pod, use: SecondPodUse): Promise<Unfinished | null> {
   const { hosts, api } = work;
   const attempt = async (): Promise<string | Unfinished | null> => {
     // A quota or a policy can demand resources.
@@ -180,7 +184,7 @@ function admitSecondPod(work: PodWork, pod: Pod, use: SecondPodUse): Promise<Unf
 
 /** Returns when a new second pod runs. An earlier one ends first, with each script that a killed process has left in it. */
 export async function renewSecondPod(
-  work: PodWork,
+  work: PodContext,
   pod: Pod,
   use: 'write' | 'read' | 'keep',
 ): Promise<Unfinished | null> {

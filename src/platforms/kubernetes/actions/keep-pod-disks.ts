@@ -9,20 +9,20 @@ import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/
 import type { MemberFinding } from '../../../engine/contract/member-checks.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { Address } from '../../../model/ensemble.js';
-import { diskInDanger, guardDisk } from '../../../servers/storage/retention/keep-before-change.js';
+import { diskInDanger, keepDiskIfNeeded } from '../../../servers/storage/retention/keep-before-change.js';
 import {
   plannedDiskProblems,
   plannedDiskUses,
 } from '../../../servers/storage/retention/planned-retention.js';
 import { noAnswerRemedy, watchRequests } from '../api/kubectl.js';
 import { hasJustRestarted, podState } from '../observe/pod-state.js';
-import { type DiskReaders, type SetWork, withDiskReaders } from '../recovery/pod-disks.js';
-import { podDiskSite } from './pod-disk-access.js';
-import type { PodWork, Unfinished } from './pod-context.js';
+import { type DiskReaders, type StatefulSetContext, withDiskReaders } from '../recovery/pod-disks.js';
+import { podDiskAccess } from './pod-disk-access.js';
+import type { PodContext, Unfinished } from './pod-context.js';
 
 /** Changes no disk. It starts and deletes a second pod for each stopped member of the plan. */
 export function plannedPodDisks(
-  set: SetWork,
+  set: StatefulSetContext,
   request: ExamRequest,
   findings: readonly MemberFinding[],
 ): Promise<readonly HostProblem[]> {
@@ -42,22 +42,22 @@ export function plannedPodDisks(
       if (obstacle !== null)
         closed.push(hostHint(address, `is stopped, and its disk was not read: ${obstacle}`, remedy));
     }
-    const site = podDiskSite(set.hosts, readers.transport, set.signal);
-    const ownerOf: typeof site.ownerOf = (address) =>
-      closed.some(({ host }) => host === address) ? undefined : site.ownerOf(address);
-    return [...closed, ...(await plannedDiskProblems({ ...site, ownerOf }, request, findings))];
+    const access = podDiskAccess(set.hosts, readers.transport, set.signal);
+    const ownerOf: typeof access.ownerOf = (address) =>
+      closed.some(({ host }) => host === address) ? undefined : access.ownerOf(address);
+    return [...closed, ...(await plannedDiskProblems({ ...access, ownerOf }, request, findings))];
   });
 }
 
 /** Null: the next pod may start on this disk. */
 export async function keepBeforeStart(
-  { hosts, address, context }: PodWork,
+  { hosts, address, context }: PodContext,
   action: Action,
 ): Promise<Unfinished | null> {
   const { signal, disks } = context;
   if (
     disks === undefined ||
-    (await diskInDanger(podDiskSite(hosts, hosts.transport, signal), action, disks)) === null
+    (await diskInDanger(podDiskAccess(hosts, hosts.transport, signal), action, disks)) === null
   )
     return null;
   return withDiskReaders({ hosts, signal }, async (readers) => {
@@ -70,8 +70,8 @@ export async function keepBeforeStart(
       context.request?.(`The files of ${address} are not kept before its start: ${obstacle}`);
       return null;
     }
-    const site = podDiskSite(hosts, readers.transport, signal);
-    const outcome = await guardDisk(site, action, disks, () =>
+    const access = podDiskAccess(hosts, readers.transport, signal);
+    const outcome = await keepDiskIfNeeded(access, action, disks, () =>
       Promise.resolve({ kind: 'done', evidence: [] }),
     );
     return outcome.kind === 'done' ? null : outcome;
@@ -80,7 +80,7 @@ export async function keepBeforeStart(
 
 /** Returns why no command can reach the disk, or null. A second pod would be stuck for the same cause as the pod. */
 async function openDisk(
-  { hosts, signal }: SetWork,
+  { hosts, signal }: StatefulSetContext,
   readers: DiskReaders,
   address: Address,
   use: 'read' | 'keep',

@@ -10,7 +10,7 @@ import { claimFaults } from '../examine/deleted-claims.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 
 /** One action on the pod `address`. */
-export interface PodWork {
+export interface PodContext {
   readonly hosts: SetHosts;
   readonly api: ApiReach;
   readonly address: Address;
@@ -42,7 +42,7 @@ export function afterFailure(
 }
 
 /** The last question before a request that ends or releases `pod`: its claim can have been deleted since the gate. */
-export async function claimObstacle({ hosts, api }: PodWork, pod: Pod): Promise<Unfinished | null> {
+export async function claimObstacle({ hosts, api }: PodContext, pod: Pod): Promise<Unfinished | null> {
   const [fault] = await claimFaults(hosts, [pod], api.signal);
   return fault === undefined ? null : failed(fault.seen, fault.remedy);
 }
@@ -54,7 +54,7 @@ const pollMs = 500;
 
 /** Asks `look` until it returns no text. The text says what is awaited, and is the reason if the time ends. */
 export async function awaitPod(
-  { context: { signal, say } }: PodWork,
+  { context: { signal, say } }: PodContext,
   remedy: string,
   look: () => Promise<string | Unfinished | null>,
   limitMs: number = podLimitMs,

@@ -2,9 +2,8 @@
 
 import type { Address } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
-import type { DiskSite } from '../../../servers/storage/history/ensemble-history.js';
-import { diskSiteOf } from '../../../servers/storage/disk-access.js';
-import { siteObserver } from '../../../servers/member/cluster-observer.js';
+import { type DiskAccess, diskAccessOf } from '../../../servers/storage/disk-access.js';
+import { clusterObserver } from '../../../servers/member/cluster-observer.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { secondPodName } from './second-pod.js';
@@ -27,11 +26,11 @@ export function execPrefix({ kubernetes, found }: SetHosts, pod: Address): strin
   return kubectlLine(kubernetes, 'exec', pod, '-c', found.container, '--');
 }
 
-export function podDiskSite(hosts: SetHosts, transport: Transport, signal: AbortSignal): DiskSite {
+export function podDiskAccess(hosts: SetHosts, transport: Transport, signal: AbortSignal): DiskAccess {
   const { cluster, reach } = hosts;
-  const plain = siteObserver(cluster, hosts.transport, reach);
-  const site = diskSiteOf({ cluster, transport, signal }, reach, (address) =>
+  const plain = clusterObserver(cluster, hosts.transport, reach);
+  const access = diskAccessOf({ cluster, transport, signal }, reach, (address) =>
     plain.observeService(address, signal),
   );
-  return { ...site, commandPrefix: (pod) => execPrefix(hosts, pod) };
+  return { ...access, commandPrefix: (pod) => execPrefix(hosts, pod) };
 }

@@ -2,10 +2,10 @@
 
 import { sendFourLetterWord } from '../../../clients/zookeeper/four-letter.js';
 import { knownServer } from '../../../servers/host/cluster-spec.js';
-import type { PodWork } from './pod-context.js';
+import type { PodContext } from './pod-context.js';
 
 /** Sends SIGTERM, without the `preStop` hook. The end of the container can break the connection, so the answer says nothing. */
-export async function endServer({ hosts, address, context }: PodWork): Promise<void> {
+export async function endServer({ hosts, address, context }: PodContext): Promise<void> {
   const script = `pid=$(${knownServer(hosts.cluster, address).commands.running}\n) && kill "$pid"`;
   await hosts.transport.run(address, script, { timeoutMs: 10_000, signal: context.signal });
 }
@@ -15,7 +15,7 @@ export async function whyNotListening({
   hosts,
   address,
   context: { signal },
-}: PodWork): Promise<string | null> {
+}: PodContext): Promise<string | null> {
   const { dial, clientPort, access } = hosts.reach;
   const srvr = await sendFourLetterWord(dial(address), clientPort(address), 'srvr', {
     timeoutMs: 2000,

@@ -14,7 +14,7 @@ import {
   afterFailure,
   awaitPod,
   claimObstacle,
-  type PodWork,
+  type PodContext,
   type Unfinished,
   unfinished,
 } from './pod-context.js';
@@ -23,7 +23,11 @@ import {
  * The pod that the step has journalled, if it may end now. Null: it is gone already, or there was none. A chart can have been
  * upgraded since the gate, so this reads the StatefulSet again.
  */
-export async function journalledPod({ hosts, address, context }: PodWork): Promise<Pod | Unfinished | null> {
+export async function journalledPod({
+  hosts,
+  address,
+  context,
+}: PodContext): Promise<Pod | Unfinished | null> {
   const answer = await hosts.view(context.signal, 0);
   if (answer.kind === 'failed') return failed(answer.reason, 'correct that');
   const view = answer.value;
@@ -42,7 +46,7 @@ export async function journalledPod({ hosts, address, context }: PodWork): Promi
 const budgetLagMs = 2000;
 
 export function evict(
-  work: PodWork,
+  work: PodContext,
   pod: Pod,
   how: 'really' | 'dry-run' = 'really',
 ): Promise<Unfinished | null> {
@@ -65,7 +69,7 @@ const stuckLimitMs = 60_000;
 
 /** Waits until another pod than the journalled one has a server that listens. The gate then waits until it serves. */
 export function awaitNewPod(
-  work: PodWork,
+  work: PodContext,
   remedyOf: (cause: MemberFinding) => string = ({ remedy }) => remedy,
 ): Promise<Unfinished | null> {
   const { hosts, address, context, api } = work;

@@ -7,7 +7,7 @@ import { whyPodIsDown } from '../examine/pod-findings.js';
 import { containerInstance, restartsOf } from '../observe/container-instance.js';
 import { podState, isReady } from '../observe/pod-state.js';
 import { whyNotListening, endServer } from './pod-server.js';
-import { podLimitMs, type Unfinished, type PodWork, awaitPod, unfinished } from './pod-context.js';
+import { podLimitMs, type Unfinished, type PodContext, awaitPod, unfinished } from './pod-context.js';
 import { evict, awaitNewPod } from './replace-pod.js';
 
 /** From SIGTERM until the status of the pod shows the end of the container. */
@@ -17,7 +17,7 @@ const longestDelayMs = 300_000;
 
 /** Ends only the container `instance`, and only if the disruption budget would allow an eviction. */
 export async function restartContainer(
-  work: PodWork,
+  work: PodContext,
   pod: Pod,
   instance: string | undefined,
 ): Promise<Unfinished | null> {
@@ -35,7 +35,7 @@ export async function restartContainer(
   return awaitNextContainer(work, pod);
 }
 
-function awaitNextContainer(work: PodWork, before: Pod): Promise<Unfinished | null> {
+function awaitNextContainer(work: PodContext, before: Pod): Promise<Unfinished | null> {
   const { hosts, address, context, api } = work;
   const { container } = hosts.found;
   const remedy = `if its server does not run, give it a new pod, and resume the run: ${kubectlLine(api.place, 'delete', 'pod', address)}`;

@@ -6,7 +6,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { type Checked, refuse } from '../../../model/fault.js';
 import { formatList } from '../../../model/wording.js';
 import type { CommandResult, Transport } from '../../../remote/transport.js';
-import type { HostReach } from '../../../servers/host/run-script.js';
+import type { HostClient } from '../../../servers/host/run-script.js';
 import { isWildcard } from '../../../servers/member/zoo-cfg/named-list.js';
 import {
   type FoundMember,
@@ -23,7 +23,7 @@ import type { PodContainer } from '../api/objects.js';
 import { ordinalOf, podInName, podNamesIn, readSet, type SetView, wantedPods } from '../api/read-set.js';
 import type { FoundSet, PodServers, SetCluster, SetFile } from '../cluster-file.js';
 import { hasJustRestarted, podState } from '../observe/pod-state.js';
-import { siteOfSet } from '../observe/set-hosts.js';
+import { clusterSpecOfSet } from '../observe/set-hosts.js';
 
 /** Faults have the name of the file. Read-only. */
 export async function findSet(
@@ -111,7 +111,7 @@ function likelihoodOf({ name, ports }: PodContainer): number {
 }
 
 function readContainers(
-  hosts: HostReach,
+  hosts: HostClient,
   view: SetView,
   container: string,
 ): Promise<readonly MemberReading[]> {
@@ -128,7 +128,7 @@ async function withServers(
 ): Promise<SetCluster> {
   const servers = serversLike(file, model);
   const found = { uid: view.set.metadata.uid, container, pods: podsOf(view, members), servers };
-  const cluster = siteOfSet({ ...file, found });
+  const cluster = clusterSpecOfSet({ ...file, found });
   let unread: string | undefined;
   for (const { asked } of members) {
     const { transport, missed } = notingMisses(execTransport(file.kubernetes, container));

@@ -23,7 +23,7 @@ import { fileMismatches } from '../../../servers/checks/settings/file-mismatches
 import {
   readMember,
   type ConfiguredMember,
-  type ServerStarter,
+  type ServerSupervisor,
 } from '../../../servers/member/read-member.js';
 import { settingFindings } from '../../../servers/checks/settings/setting-checks.js';
 import { observeHost } from '../../../servers/member/observe-host.js';
@@ -204,7 +204,7 @@ function withOneNoteOfPorts(findings: readonly MemberFinding[]): readonly Member
   return others.length === findings.length ? findings : [...others, note];
 }
 
-const kubelet: ServerStarter = {
+const kubelet: ServerSupervisor = {
   unit: null,
   sudoCommands: [],
   stopsBy: 'nothing',
@@ -231,7 +231,7 @@ async function readPodMember(
       starter: kubelet,
       service,
       observed,
-      remedy: (cure) => podRemedy(hosts, cure, address),
+      remedy: (remedyKind) => podRemedy(hosts, remedyKind, address),
     },
     {},
     ({ podVariables }) => definitionOf(address, podVariables),

@@ -8,7 +8,7 @@ import { oneLine } from '../../../model/visible.js';
 import { formatList } from '../../../model/wording.js';
 import { keepsPods, isPlainRestart } from '../../../planner/work/stage-work.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { printed, readServer, type HostReach } from '../../../servers/host/run-script.js';
+import { printed, readServer, type HostClient } from '../../../servers/host/run-script.js';
 import { hostScript } from '../../../servers/member/host-script.js';
 import { knownServer } from '../../../servers/host/cluster-spec.js';
 import type { SetView } from '../api/read-set.js';
@@ -25,7 +25,7 @@ const withNewPods = 'leave out --keep-pods';
 
 /** For a plan with `--keep-pods`, what is in its way. For another one, the warning about the addresses. Read-only. */
 export async function checkKeptPods(
-  hosts: SetHosts & HostReach,
+  hosts: SetHosts & HostClient,
   view: SetView,
   plan: PlannedSteps,
 ): Promise<readonly HostProblem[]> {
@@ -64,7 +64,7 @@ function hintFor(pods: readonly Address[], seen: string, remedy: string): readon
 }
 
 export async function keptPodFaults(
-  hosts: SetHosts & HostReach,
+  hosts: SetHosts & HostClient,
   view: SetView,
   address: Address,
 ): Promise<readonly HostProblem[]> {

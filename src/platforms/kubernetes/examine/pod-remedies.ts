@@ -2,7 +2,7 @@
 
 import type { Remedy } from '../../../engine/contract/member-checks.js';
 import type { Address } from '../../../model/ensemble.js';
-import type { Cure, FaultSubject } from '../../../servers/member/remedy-kind.js';
+import type { RemedyKind, FaultSubject } from '../../../servers/member/remedy-kind.js';
 import type { KnownMessage } from '../../../servers/checks/logs/known-messages.js';
 import { rebuildRemedy } from '../../../servers/member/read-server.js';
 import { kubectlLine } from '../api/kubectl.js';
@@ -29,9 +29,13 @@ export function remedyInPod(address: Address, { subject }: Pick<KnownMessage, 's
     : remedies[subject];
 }
 
-export function podRemedy({ kubernetes: place, found }: SetCluster, cure: Cure, pod: Address): Remedy {
+export function podRemedy(
+  { kubernetes: place, found }: SetCluster,
+  remedyKind: RemedyKind,
+  pod: Address,
+): Remedy {
   const readLog = `read its log: ${kubectlLine(place, 'logs', pod, '-c', found.container)}`;
-  switch (cure.kind) {
+  switch (remedyKind.kind) {
     case 'give-data':
       return giveVolume;
     case 'free-space':
@@ -51,9 +55,9 @@ export function podRemedy({ kubernetes: place, found }: SetCluster, cure: Cure, 
       return 'give all pods the same template: `succession apply --restart` rolls out the newest one';
     // A run can't stop all pods: a disruption budget forbids that, and a set can start them only in order.
     case 'restart-together':
-      return `if each pod keeps its data in a claim, delete them all at once. Writes pause until the new pods have elected a leader: ${kubectlLine(place, 'delete', 'pod', ...cure.members)}`;
+      return `if each pod keeps its data in a claim, delete them all at once. Writes pause until the new pods have elected a leader: ${kubectlLine(place, 'delete', 'pod', ...remedyKind.members)}`;
     case 'known-error':
-      return cure.message.isHint === true ? readLog : remedyInPod(pod, cure.message);
+      return remedyKind.message.isHint === true ? readLog : remedyInPod(pod, remedyKind.message);
     case 'restore-file':
       return 'find out what has changed the file in the pod: the next start of its container can write it again';
     case 'change-setting':

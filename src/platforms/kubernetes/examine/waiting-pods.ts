@@ -9,17 +9,17 @@ import { spell } from '../../../engine/contract/next-command.js';
 import { type Address, idOf } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { hostDisk } from '../../../servers/storage/disk/host-disk.js';
-import type { HostReach } from '../../../servers/host/run-script.js';
-import { podDiskSite } from '../actions/pod-disk-access.js';
+import type { HostClient } from '../../../servers/host/run-script.js';
+import { podDiskAccess } from '../actions/pod-disk-access.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 
 /** Read-only. */
 export async function checkWaitingPods(
-  hosts: SetHosts & HostReach,
+  hosts: SetHosts & HostClient,
   { from, halfDone = [] }: PlannedSteps,
   observeService: (address: Address) => Promise<ServiceObservation>,
 ): Promise<readonly HostProblem[]> {
-  const { ownerOf } = podDiskSite(hosts, hosts.transport, hosts.signal);
+  const { ownerOf } = podDiskAccess(hosts, hosts.transport, hosts.signal);
   const added = halfDone.filter(({ address, installed }) => installed && idOf(from, address) === undefined);
   const problems = added.map(async ({ address }) => {
     const { mode } = await observeService(address);

@@ -1,13 +1,13 @@
-// The pods of a StatefulSet as a site, so that the shared scripts and checks read their servers.
+// The pods of a StatefulSet as a `ClusterSpec`, so that the shared scripts and checks read their servers.
 
 import type { ClientReach } from '../../../clients/zookeeper/access.js';
 import type { Ports } from '../../../cluster-file/server-keys.js';
 import type { Resize } from '../../../model/change/replicas.js';
 import { type Address, type Ensemble, ensembleOf } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
-import { siteReach } from '../../../servers/host/access/client-access.js';
+import { clientReachOf } from '../../../servers/host/access/client-access.js';
 import { findServer } from '../../../servers/member/discover/discovery-scripts.js';
-import type { Site } from '../../../servers/host/cluster-spec.js';
+import type { ClusterSpec } from '../../../servers/host/cluster-spec.js';
 import { execTransport } from '../api/exec-transport.js';
 import { podConnector } from '../api/port-forward.js';
 import { ordinalOf, podInName, type RecentView, recentViews } from '../api/read-set.js';
@@ -16,7 +16,7 @@ import { kubernetesTraits } from '../traits.js';
 
 /** A StatefulSet, and all ways to reach its pods. */
 export interface SetHosts extends SetCluster {
-  readonly cluster: Site;
+  readonly cluster: ClusterSpec;
   readonly transport: Transport;
   readonly reach: ClientReach;
   readonly view: RecentView;
@@ -28,13 +28,13 @@ export interface SetHosts extends SetCluster {
 
 export function setHosts(described: SetCluster): SetHosts {
   const { kubernetes: place, found } = described;
-  const cluster = siteOfSet(described);
+  const cluster = clusterSpecOfSet(described);
   const connector = podConnector(place, found.container);
   return {
     ...described,
     cluster,
     transport: execTransport(place, found.container),
-    reach: siteReach(cluster, () => connector),
+    reach: clientReachOf(cluster, () => connector),
     view: recentViews(place, found.uid),
   };
 }
@@ -66,8 +66,8 @@ export function votingPods({ found }: SetCluster): Ensemble {
 
 const usualPorts: Ports = { clientPort: 2181, quorumPort: 2888, electionPort: 3888 };
 
-/** If no server was read, the site has no paths, so no script runs in a pod. */
-export function siteOfSet(described: SetCluster): Site {
+/** If no server was read, the spec has no paths, so no script runs in a pod. */
+export function clusterSpecOfSet(described: SetCluster): ClusterSpec {
   const {
     name,
     found: { servers, pods },

@@ -25,7 +25,7 @@ import { readLogErrors } from '../examine/pod-log.js';
 import { setObstacles, sizeRemedy } from '../examine/set-obstacles.js';
 import { awaitedBefore, hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
 import { votingPods } from '../observe/set-hosts.js';
-import type { SetWork } from './pod-disks.js';
+import type { StatefulSetContext } from './pod-disks.js';
 
 const wholeSet = 'the StatefulSet';
 
@@ -122,7 +122,7 @@ export function orderProblems(
 
 /** The rights of a rebuild, and a dry run of the deletion. Changes nothing. */
 export async function requestFaults(
-  { hosts, signal }: SetWork,
+  { hosts, signal }: StatefulSetContext,
   view: SetView,
 ): Promise<readonly HostProblem[]> {
   const api = { place: hosts.kubernetes, signal };
@@ -140,7 +140,10 @@ export async function requestFaults(
 }
 
 /** All pods are held at one time, and then created again. Changes nothing. */
-export function proveReturnOfAll({ hosts, signal }: SetWork, view: SetView): Promise<readonly HostProblem[]> {
+export function proveReturnOfAll(
+  { hosts, signal }: StatefulSetContext,
+  view: SetView,
+): Promise<readonly HostProblem[]> {
   const all = [...view.pods.keys()];
   return proveReturn(
     hosts,
@@ -159,7 +162,7 @@ function checkPath({ address, service }: AnsweringHost): readonly HostProblem[] 
 
 /** Why a container that has crashed could do so with new data too. Read-only. */
 export async function crashFaults(
-  { hosts, signal }: SetWork,
+  { hosts, signal }: StatefulSetContext,
   view: SetView,
   address: Address,
   causes: Parameters<typeof loggedCauses>[2],
@@ -195,7 +198,7 @@ export async function crashFaults(
 
 /** Whether each new pod could start with these data. Read-only. */
 export async function newPodProblems(
-  { hosts, signal }: SetWork,
+  { hosts, signal }: StatefulSetContext,
   view: SetView,
   survivors: readonly AnsweringHost[],
   source: { readonly content: DiskContent; readonly ignoresLogs: boolean },

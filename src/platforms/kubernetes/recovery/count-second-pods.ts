@@ -8,10 +8,13 @@ import { createSecondPod } from '../actions/second-pod.js';
 import { readQuotas } from '../admission/prove-return.js';
 import { fullQuotaIn, podObjects } from '../admission/quota.js';
 import type { Pod } from '../api/objects.js';
-import { type SetWork, workOnPod } from './pod-disks.js';
+import { type StatefulSetContext, workOnPod } from './pod-disks.js';
 
 /** Null: no limit was found. Other resources can lack now, because the members still use them. */
-export async function secondPodsObstacle(set: SetWork, pods: readonly Pod[]): Promise<Unfinished | null> {
+export async function secondPodsObstacle(
+  set: StatefulSetContext,
+  pods: readonly Pod[],
+): Promise<Unfinished | null> {
   const { hosts, signal } = set;
   const api = { place: hosts.kubernetes, signal };
   if ((await readQuotas(api)).kind === 'answered') return null;

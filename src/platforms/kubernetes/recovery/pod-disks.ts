@@ -4,7 +4,7 @@ import { failed } from '../../../engine/contract/outcome.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { Transport } from '../../../remote/transport.js';
 import { removeSecondPod, renewSecondPod } from '../actions/hold-pod.js';
-import type { PodWork, Unfinished } from '../actions/pod-context.js';
+import type { PodContext, Unfinished } from '../actions/pod-context.js';
 import { isSecondPodOf, readSecondPod, secondPodName } from '../actions/second-pod.js';
 import type { Pod } from '../api/objects.js';
 import { hasHold, holdingRun, podState } from '../observe/pod-state.js';
@@ -13,14 +13,18 @@ import { podOf, throughSecondPods } from '../actions/pod-disk-access.js';
 import { requestRemedy } from '../api/kubectl.js';
 
 /** The StatefulSet of some work of a recovery, until `signal` stops that. */
-export interface SetWork {
+export interface StatefulSetContext {
   readonly hosts: SetHosts;
   readonly signal: AbortSignal;
   readonly say?: (text: string) => void;
 }
 
 /** Work on the pod `address`. It must reach no other pod than `pod`. */
-export function workOnPod({ hosts, signal, say }: SetWork, address: Address, pod: Pod | undefined): PodWork {
+export function workOnPod(
+  { hosts, signal, say }: StatefulSetContext,
+  address: Address,
+  pod: Pod | undefined,
+): PodContext {
   const context = {
     id: 'recovery',
     outputs: {},
@@ -88,7 +92,7 @@ export interface DiskReaders {
 
 /** Deletes the second pods that `read` has started, also if the operator stops it. */
 export async function withDiskReaders<Result>(
-  set: SetWork,
+  set: StatefulSetContext,
   read: (readers: DiskReaders) => Promise<Result>,
 ): Promise<Result> {
   const { hosts, signal, say } = set;
@@ -121,7 +125,7 @@ export async function withDiskReaders<Result>(
   }
 }
 
-async function hasRunningSecondPod({ api, address }: PodWork): Promise<boolean> {
+async function hasRunningSecondPod({ api, address }: PodContext): Promise<boolean> {
   const second = await readSecondPod(api, address);
   if (second.kind === 'failed' || !isSecondPodOf(second.value, address)) return false;
   return second.value.status.phase === 'Running' && second.value.metadata.deletionTimestamp === undefined;

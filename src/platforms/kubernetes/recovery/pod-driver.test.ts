@@ -3,9 +3,9 @@ import { testTask } from '../../../../test/support/dcos/task-context.js';
 import { containerIn, createdAt, setObject } from '../../../../test/support/kubernetes-objects.js';
 import { claimedPod, standInSet } from '../../../../test/support/stand-in-set.js';
 import type { Platform } from '../../../engine/contract/platform.js';
-import type { SiteWork } from '../../../servers/recovery/recovery-driver.js';
+import type { RecoveryContext } from '../../../servers/recovery/recovery-driver.js';
 import { holdKey, recoveryKey } from '../observe/pod-state.js';
-import { podSite } from './pod-driver.js';
+import { podDriver } from './pod-driver.js';
 
 const holdOf = (run: string) => ({
   finalizers: [holdKey],
@@ -36,8 +36,8 @@ function recoveryOn(pod: object, claim: 'kept' | 'deleted' = 'kept', takesOver: 
     recovery: { takesOver, survivors: ['zk-0'] },
     targets: ['zk-0'],
     context: testTask().context,
-  } as unknown as SiteWork;
-  return { site: podSite(hosts, platform), work, changes };
+  } as unknown as RecoveryContext;
+  return { driver: podDriver(hosts, platform), work, changes };
 }
 
 test.each([
@@ -45,8 +45,8 @@ test.each([
   ['stop', running],
   ['start', stopped],
 ] as const)('`%s` fails on a deleted claim, and leaves the pod that keeps it', async (step, pod) => {
-  const { site, work, changes } = recoveryOn(pod('ours'), 'deleted');
-  expect(await site[step](work)).toMatchObject(failure('deleted-claim'));
+  const { driver, work, changes } = recoveryOn(pod('ours'), 'deleted');
+  expect(await driver[step](work)).toMatchObject(failure('deleted-claim'));
   expect(changes()).toEqual([]);
 });
 
@@ -54,22 +54,22 @@ test.each([
   ['stop', running, /^delete .*pods\/zk-0 .*uid-zk-0/],
   ['start', stopped, removal],
 ] as const)('`%s` goes on while the claim is kept', async (step, pod, request) => {
-  const { site, work, changes } = recoveryOn(pod('ours'));
-  await site[step](work);
+  const { driver, work, changes } = recoveryOn(pod('ours'));
+  await driver[step](work);
   expect(changes()).toEqual([expect.stringMatching(request)]);
 });
 
 test.each(['claim', 'stop', 'start'] as const)('`%s` leaves the pod of another run alone', async (step) => {
-  const { site, work, changes } = recoveryOn(stopped('killed'));
-  expect(await site[step](work)).toMatchObject(failure('run killed'));
+  const { driver, work, changes } = recoveryOn(stopped('killed'));
+  expect(await driver[step](work)).toMatchObject(failure('run killed'));
   expect(changes()).toEqual([]);
 });
 
 test('a takeover gives a stopped pod its own name only when all pods stop', async () => {
-  const { site, work, changes } = recoveryOn(stopped('killed'), 'kept', ['killed']);
-  expect(await site.claim(work)).toMatchObject({ kind: 'done' });
+  const { driver, work, changes } = recoveryOn(stopped('killed'), 'kept', ['killed']);
+  expect(await driver.claim(work)).toMatchObject({ kind: 'done' });
   expect(changes()).toEqual([]);
-  await site.stop(work);
+  await driver.stop(work);
   expect(changes()).toEqual([expect.stringContaining(`"${holdKey}":"ours"`)]);
 });
 
@@ -77,14 +77,14 @@ test.each([
   ['its own pod', running('ours'), 1],
   ['no pod that a killed recovery has stopped', stopped('killed'), 0],
 ])('a rollback releases %s', async (_, pod, count) => {
-  const { site, work, changes } = recoveryOn(pod, 'kept', ['killed']);
-  await site.release(work);
+  const { driver, work, changes } = recoveryOn(pod, 'kept', ['killed']);
+  await driver.release(work);
   expect(changes().filter((line) => removal.test(line))).toHaveLength(count);
 });
 
 test('a recovery that was taken over reaches no disk', async () => {
-  const { site, work, changes } = recoveryOn(stopped('later'));
+  const { driver, work, changes } = recoveryOn(stopped('later'));
   const options = { signal: work.hosts.signal, timeoutMs: 10_000 };
-  expect(await site.diskTransport('ours').run('zk-0', ':', options)).toMatchObject({ kind: 'unknown' });
+  expect(await driver.diskTransport('ours').run('zk-0', ':', options)).toMatchObject({ kind: 'unknown' });
   expect(changes()).toEqual([]);
 });

@@ -8,13 +8,13 @@ import { correctionInRecovery } from '../../../engine/recovery/failed-start.js';
 import { type Address, idOf } from '../../../model/ensemble.js';
 import { invariant } from '../../../model/invariant.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { markDisks, unmarkDisks } from '../../../servers/recovery/marker-files.js';
+import { writeMarkerFiles, removeMarkerFiles } from '../../../servers/recovery/marker-files.js';
 import { mayRetry } from '../../../engine/recovery/late-answers.js';
 import { onEachHost, runOn } from '../../../servers/recovery/run-on-hosts.js';
-import type { NewData, RecoverySite, SiteWork } from '../../../servers/recovery/recovery-driver.js';
+import type { NewData, RecoveryDriver, RecoveryContext } from '../../../servers/recovery/recovery-driver.js';
 import { addHold } from '../actions/end-pod.js';
 import { awaitHeld, deleted, releasePod } from '../actions/hold-pod.js';
-import { afterFailure, claimObstacle, type PodWork, type Unfinished } from '../actions/pod-context.js';
+import { afterFailure, claimObstacle, type PodContext, type Unfinished } from '../actions/pod-context.js';
 import { awaitNewPod } from '../actions/replace-pod.js';
 import type { Pod } from '../api/objects.js';
 import type { SetView } from '../api/read-set.js';
@@ -24,7 +24,7 @@ import { hasHold, holdingRun, podState } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { proveReturnOfAll } from './check-pods.js';
 import { secondPodsObstacle } from './count-second-pods.js';
-import { heldDisks, isHeldBy, type SetWork, workOnPod } from './pod-disks.js';
+import { heldDisks, isHeldBy, type StatefulSetContext, workOnPod } from './pod-disks.js';
 import { execPrefix } from '../actions/pod-disk-access.js';
 
 const replacePodDataFile = shellFile(new URL('./shell/replace-pod-data.sh', import.meta.url), [
@@ -32,7 +32,7 @@ const replacePodDataFile = shellFile(new URL('./shell/replace-pod-data.sh', impo
   'new_stamp',
 ]);
 
-export function podSite(hosts: SetHosts, platform: Platform): RecoverySite {
+export function podDriver(hosts: SetHosts, platform: Platform): RecoveryDriver {
   return {
     cluster: hosts.cluster,
     platform,
@@ -40,7 +40,8 @@ export function podSite(hosts: SetHosts, platform: Platform): RecoverySite {
     diskTransport: heldDisks(hosts),
     copiesEarly: false,
     commandPrefix: (pod) => execPrefix(hosts, pod),
-    claim: (work) => onEachPod(hosts, work, work.targets, (podWork, pod) => claimPod(work, podWork, pod)),
+    claim: (work) =>
+      onEachPod(hosts, work, work.targets, (podContext, pod) => claimPod(work, podContext, pod)),
     stopObstacle: (work) => changedSet(hosts, work),
     stop: (work) => holdAll(hosts, platform, work),
     replace: replaceOnClaims,
@@ -55,9 +56,9 @@ export function podSite(hosts: SetHosts, platform: Platform): RecoverySite {
 /** Reads the pods, and does the work on all at the same time. `act` gets no pod if none has that name now. */
 async function onEachPod(
   hosts: SetHosts,
-  { hosts: { signal, say } }: SiteWork,
+  { hosts: { signal, say } }: RecoveryContext,
   addresses: readonly Address[],
-  act: (work: PodWork, pod: Pod | undefined) => Promise<Unfinished | null>,
+  act: (work: PodContext, pod: Pod | undefined) => Promise<Unfinished | null>,
 ): Promise<Outcome> {
   const answer = await hosts.view(signal, 0);
   if (answer.kind === 'failed') return afterFailure(answer);
@@ -71,12 +72,12 @@ async function onEachPod(
 const noPod = failed('the pod does not exist', 'wait until the StatefulSet has created it');
 
 /** The failure if a run holds the pod that this recovery does not replace. */
-function otherHolder({ hosts, recovery }: SiteWork, pod: Pod): Unfinished | null {
+function otherHolder({ hosts, recovery }: RecoveryContext, pod: Pod): Unfinished | null {
   if (!hasHold(pod) || [hosts.run, ...recovery.takesOver].includes(holdingRun(pod))) return null;
   return failed(`run ${holdingRun(pod)} holds the pod ${pod.metadata.name}`, 'let that run finish');
 }
 
-async function takeHold(work: SiteWork, { api }: PodWork, pod: Pod): Promise<Unfinished | null> {
+async function takeHold(work: RecoveryContext, { api }: PodContext, pod: Pod): Promise<Unfinished | null> {
   const other = otherHolder(work, pod);
   if (other !== null || isHeldBy(pod, work.hosts.run)) return other;
   const answer = await addHold(api, pod, work.hosts.run, 'recovery');
@@ -87,14 +88,18 @@ async function takeHold(work: SiteWork, { api }: PodWork, pod: Pod): Promise<Unf
  * A pod that an earlier run has stopped keeps the name of that run until all pods stop. So a rollback of this recovery does not
  * release it: a part of its data can be missing.
  */
-async function claimPod(work: SiteWork, podWork: PodWork, pod: Pod | undefined): Promise<Unfinished | null> {
+async function claimPod(
+  work: RecoveryContext,
+  podContext: PodContext,
+  pod: Pod | undefined,
+): Promise<Unfinished | null> {
   if (pod === undefined) return noPod;
   const isStopped = hasHold(pod) && pod.metadata.deletionTimestamp !== undefined;
-  return isStopped ? otherHolder(work, pod) : takeHold(work, podWork, pod);
+  return isStopped ? otherHolder(work, pod) : takeHold(work, podContext, pod);
 }
 
 /** A chart or a quota can have changed, or a node can have failed, while the operator read the plan. */
-async function changedSet(hosts: SetHosts, work: SiteWork): Promise<Outcome | null> {
+async function changedSet(hosts: SetHosts, work: RecoveryContext): Promise<Outcome | null> {
   const answer = await hosts.view(work.hosts.signal, 0);
   if (answer.kind === 'failed') return afterFailure(answer);
   const view = answer.value;
@@ -110,7 +115,7 @@ async function changedSet(hosts: SetHosts, work: SiteWork): Promise<Outcome | nu
 }
 
 /** Once a pod has stopped, only the rest of the recovery starts it again. */
-async function returnObstacle(set: SetWork, view: SetView): Promise<Unfinished | null> {
+async function returnObstacle(set: StatefulSetContext, view: SetView): Promise<Unfinished | null> {
   const pods = [...view.pods.values()];
   if (pods.some(({ metadata }) => metadata.deletionTimestamp !== undefined)) return null;
   const [fault] = readinessOf(await proveReturnOfAll(set, view)).faults;
@@ -128,42 +133,48 @@ function whyNotStoppable({ found }: SetHosts, view: SetView, address: Address): 
  * No pod is deleted before all have the finalizer, and a disruption budget can't allow that. The members that do not serve stop
  * first. Otherwise one of them could join the election that the end of the leader causes, and take the data of another side.
  */
-async function holdAll(hosts: SetHosts, platform: Platform, work: SiteWork): Promise<Outcome> {
+async function holdAll(hosts: SetHosts, platform: Platform, work: RecoveryContext): Promise<Outcome> {
   const { targets, hosts: disks } = work;
   const [claimed, services] = await Promise.all([
-    onEachPod(hosts, work, targets, async (podWork, pod) => (pod ? takeHold(work, podWork, pod) : noPod)),
+    onEachPod(hosts, work, targets, async (podContext, pod) =>
+      pod ? takeHold(work, podContext, pod) : noPod,
+    ),
     Promise.all(targets.map((address) => platform.observeService(address, disks.signal))),
   ]);
   if (claimed.kind !== 'done') return claimed;
   const idle = services.filter(({ mode }) => mode === null).map(({ address }) => address);
   for (const group of [idle, targets.filter((address) => !idle.includes(address))]) {
-    const held = await onEachPod(hosts, work, group, async (podWork, pod) => {
+    const held = await onEachPod(hosts, work, group, async (podContext, pod) => {
       if (pod === undefined || !isHeldBy(pod, disks.run))
         return failed('somebody has removed the finalizer of the pod', 'leave the pods to the run');
       const refusal =
-        pod.metadata.deletionTimestamp === undefined ? await deleteHeld(work, podWork, pod) : null;
-      return refusal ?? awaitHeld(podWork);
+        pod.metadata.deletionTimestamp === undefined ? await deleteHeld(work, podContext, pod) : null;
+      return refusal ?? awaitHeld(podContext);
     });
     if (held.kind !== 'done') return held;
   }
   // The next command must not get a view from before the last pod had ended.
   await hosts.view(disks.signal, 0);
-  const marked = await markDisks(work);
+  const marked = await writeMarkerFiles(work);
   return marked.kind === 'unknown'
     ? { ...marked, remedy: 'correct what keeps its second pod from running' }
     : marked;
 }
 
 /** The other pods end meanwhile, so one failed request must not end the run. */
-async function deleteHeld({ context }: SiteWork, podWork: PodWork, pod: Pod): Promise<Unfinished | null> {
+async function deleteHeld(
+  { context }: RecoveryContext,
+  podContext: PodContext,
+  pod: Pod,
+): Promise<Unfinished | null> {
   const attempt = async (): Promise<Unfinished | null> =>
-    (await claimObstacle(podWork, pod)) ?? deleted(podWork, pod);
+    (await claimObstacle(podContext, pod)) ?? deleted(podContext, pod);
   const refusal = await attempt();
   return refusal?.kind === 'failed' && (await mayRetry(context)) ? attempt() : refusal;
 }
 
 function replaceOnClaims(
-  { hosts, plan, targets }: SiteWork,
+  { hosts, plan, targets }: RecoveryContext,
   { library, stamp, limitMs }: NewData,
 ): Promise<Outcome> {
   return onEachHost(targets, (address) => {
@@ -175,15 +186,15 @@ function replaceOnClaims(
 }
 
 /** Under `OrderedReady` the new pods come one after the other, so each gets its own time. */
-async function releaseAll(hosts: SetHosts, work: SiteWork): Promise<Outcome> {
+async function releaseAll(hosts: SetHosts, work: RecoveryContext): Promise<Outcome> {
   const { run, signal, say } = work.hosts;
   const released = new Map<Address, Pod>();
-  const outcome = await onEachPod(hosts, work, work.targets, async (podWork, pod) => {
+  const outcome = await onEachPod(hosts, work, work.targets, async (podContext, pod) => {
     if (pod === undefined || !hasHold(pod)) return null;
     if (!isHeldBy(pod, run))
       return failed(`run ${holdingRun(pod)} has taken the pod over`, 'let that run finish');
-    released.set(podWork.address, pod);
-    return releasePod(podWork, pod);
+    released.set(podContext.address, pod);
+    return releasePod(podContext, pod);
   });
   if (outcome.kind !== 'done') return outcome;
   for (const address of work.targets) {
@@ -197,10 +208,10 @@ async function releaseAll(hosts: SetHosts, work: SiteWork): Promise<Outcome> {
 }
 
 /** Only a recovery that is given up before its first stop still has finalizers here. */
-async function removeMarks(hosts: SetHosts, work: SiteWork): Promise<Outcome> {
-  const released = await onEachPod(hosts, work, work.targets, async (podWork, pod) =>
-    pod !== undefined && isHeldBy(pod, work.hosts.run) ? releasePod(podWork, pod) : null,
+async function removeMarks(hosts: SetHosts, work: RecoveryContext): Promise<Outcome> {
+  const released = await onEachPod(hosts, work, work.targets, async (podContext, pod) =>
+    pod !== undefined && isHeldBy(pod, work.hosts.run) ? releasePod(podContext, pod) : null,
   );
   if (released.kind !== 'done') return released;
-  return unmarkDisks({ ...work, hosts: { ...work.hosts, transport: hosts.transport } });
+  return removeMarkerFiles({ ...work, hosts: { ...work.hosts, transport: hosts.transport } });
 }

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { setObject } from '../../../../test/support/kubernetes-objects.js';
 import { claimedPod, standInSet } from '../../../../test/support/stand-in-set.js';
 import type { Platform } from '../../../engine/contract/platform.js';
-import type { SiteWork } from '../../../servers/recovery/recovery-driver.js';
+import type { RecoveryContext } from '../../../servers/recovery/recovery-driver.js';
 import { holdKey } from '../observe/pod-state.js';
-import { podSite } from './pod-driver.js';
+import { podDriver } from './pod-driver.js';
 
 // If the leader ended first, zk-1 could join the next election and take the data of the empty majority.
 test('after two lost claims, no serving pod is deleted until the survivor has ended', async () => {
@@ -26,9 +26,9 @@ test('after two lost claims, no serving pod is deleted until the survivor has en
     hosts: { signal, say, run: 'ours' },
     recovery: { takesOver: [] },
     targets,
-  } as unknown as SiteWork;
+  } as unknown as RecoveryContext;
 
-  await podSite(hosts, platform).stop(work);
+  await podDriver(hosts, platform).stop(work);
 
   expect(changes()).toEqual([expect.stringMatching(/^delete .*pods\/zk-1 /)]);
 });

@@ -34,10 +34,10 @@ import { ordinalOf, type SetView } from '../api/read-set.js';
 import { claimFaults } from '../examine/deleted-claims.js';
 import { hasHold, holdingRun, holdKey, podState } from '../observe/pod-state.js';
 import { newPodProblems, orderProblems, proveReturnOfAll, setFaults, requestFaults } from './check-pods.js';
-import { type DiskReaders, type SetWork, withDiskReaders } from './pod-disks.js';
+import { type DiskReaders, type StatefulSetContext, withDiskReaders } from './pod-disks.js';
 import { requestRemedy } from '../api/kubectl.js';
 
-interface Surveyor extends Required<SetWork> {
+interface Surveyor extends Required<StatefulSetContext> {
   readonly platform: Platform;
 }
 

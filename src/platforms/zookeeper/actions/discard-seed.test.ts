@@ -24,7 +24,9 @@ test.each([
 ])('a seed whose fate is %s, and that has stopped (%s): %s', async (kind, hasStopped, expected) => {
   const events: string[] = [];
   vi.spyOn(stop, 'stopServer').mockResolvedValue(hasStopped ? done : failed('it runs', ''));
-  const asked = vi.spyOn(fates, 'diskFate').mockResolvedValue({ kind, name: 'disk-7' } as fates.DiskFate);
+  const asked = vi
+    .spyOn(fates, 'decideRetention')
+    .mockResolvedValue({ kind, name: 'disk-7' } as fates.RetentionDecision);
   vi.spyOn(fence, 'checkPortsClosed').mockResolvedValue(done);
   vi.spyOn(scripts, 'runScript').mockImplementation(async ({ freed }) => {
     events.push(`free "${freed}"`);

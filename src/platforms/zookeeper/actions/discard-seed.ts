@@ -1,8 +1,11 @@
 import { observeService } from '../../../clients/zookeeper/observe-service.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { type DiskFate, diskFate } from '../../../servers/storage/retention/decide-retention.js';
-import { diskOwnerOf, diskSiteOf } from '../../../servers/storage/disk-access.js';
+import {
+  type RetentionDecision,
+  decideRetention,
+} from '../../../servers/storage/retention/decide-retention.js';
+import { diskOwnerOf, diskAccessOf } from '../../../servers/storage/disk-access.js';
 import { clientReach } from '../observe/host-view.js';
 import { checkPortsClosed } from './fence.js';
 import { type ActionTarget, runScript } from './run-script.js';
@@ -18,7 +21,7 @@ const discardSeedFile = shellFile(new URL('../shell/discard-seed.sh', import.met
 export async function discardSeed(target: ActionTarget): Promise<Outcome> {
   const stop = await stopServer(target, { kind: 'stop', address: target.host.address, isInUse: false });
   if (stop.kind !== 'done') return stop;
-  const fate = await fateOfSeed(target);
+  const fate = await retentionOfSeed(target);
   if (fate.kind === 'unread') return { ...fate, kind: 'unknown', evidence: stop.evidence };
   if (fate.kind === 'refused' || fate.kind === 'needs-consent')
     return failed(fate.reason, fate.remedy, stop.evidence);
@@ -31,12 +34,12 @@ export async function discardSeed(target: ActionTarget): Promise<Outcome> {
     : outcome;
 }
 
-function fateOfSeed({ hosts, host, disks }: ActionTarget): Promise<DiskFate> {
+function retentionOfSeed({ hosts, host, disks }: ActionTarget): Promise<RetentionDecision> {
   const { dial, clientPort, access } = clientReach(hosts.cluster);
-  const site = diskSiteOf(hosts, clientReach(hosts.cluster), async (address) => ({
+  const diskAccess = diskAccessOf(hosts, clientReach(hosts.cluster), async (address) => ({
     ...(await observeService(dial(address), clientPort(address), { signal: hosts.signal, access })),
     address,
   }));
   const rules = disks ?? { members: [], givenUp: [], differing: [] };
-  return diskFate(site, { owner: diskOwnerOf(host), use: 'discard', serves: false }, rules);
+  return decideRetention(diskAccess, { owner: diskOwnerOf(host), use: 'discard', serves: false }, rules);
 }

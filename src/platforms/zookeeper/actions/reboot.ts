@@ -11,7 +11,7 @@ import { rebootFaults } from '../../../servers/actions/reboot/reboot-faults.js';
 import {
   type RebootedHost,
   rebootHost,
-  type RebootReach,
+  type RebootClient,
 } from '../../../servers/actions/reboot/reboot-host.js';
 import { fillTemplate } from '../../../servers/host/cluster-spec.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
@@ -32,7 +32,7 @@ const findErasedFiles = shellFile(new URL('../shell/find-erased-files.sh', impor
 export function rebootServer(
   target: ActionTarget,
   action: RebootAction,
-  say: RebootReach['say'],
+  say: RebootClient['say'],
 ): Promise<Outcome> {
   const { hosts, host } = target;
   const shutDown: RebootedHost['shutDown'] = (rebootRecord, command) =>

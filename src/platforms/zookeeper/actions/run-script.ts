@@ -24,8 +24,8 @@ import { nextContainerLibrary } from '../containers/next-container.js';
 import { clientReach, type HostView, hostView } from '../observe/host-view.js';
 import { checkListAfterStart } from '../server-list/list-command.js';
 import type { ServerFiles } from '../../../servers/member/zoo-cfg/server-files.js';
-import { awaitSuccessor } from '../../../servers/actions/await-new-leader.js';
-import { setAsideLibrary } from '../../../servers/storage/retention/keep-or-delete.js';
+import { awaitNewLeader } from '../../../servers/actions/await-new-leader.js';
+import { keepOrDeleteLibrary } from '../../../servers/storage/retention/keep-or-delete.js';
 import type { RunDisks } from '../../../engine/contract/kept-disk.js';
 
 const serviceFile = shellFile(new URL('../shell/service.sh', import.meta.url), [
@@ -129,7 +129,7 @@ async function send(
   const scriptEnded = new AbortController();
   const [result] = await Promise.all([
     transport.run(host.dial, text, { input: open, timeoutMs, signal }).finally(() => scriptEnded.abort()),
-    awaitSuccessor(clientReach(cluster), successors, 'held', scriptEnded.signal).finally(() => open.end()),
+    awaitNewLeader(clientReach(cluster), successors, 'held', scriptEnded.signal).finally(() => open.end()),
   ]);
   return result;
 }
@@ -157,7 +157,7 @@ function librariesFor(
       quorum_port: ports.quorumPort,
       client_port: ports.clientPort,
     }),
-    setAsideLibrary,
+    keepOrDeleteLibrary,
     dataFile({ freed }),
     diskMarksLibrary,
   ];

@@ -5,7 +5,7 @@ import { ensembleOf } from '../../../model/ensemble.js';
 import type { Checked } from '../../../model/fault.js';
 import { addressSettingsSchema, allNames } from '../../../servers/actions/addresses/address-settings.js';
 import { parseClusterDocument, readDocument } from '../../../cluster-file/cluster-document.js';
-import type { HostReach } from '../../../servers/host/run-script.js';
+import type { HostClient } from '../../../servers/host/run-script.js';
 import { type HostPlaces, valueAt } from '../../../cluster-file/plain-hosts.js';
 import {
   clusterName,
@@ -132,7 +132,7 @@ const clusterSchema = clusterKeys
 export type Cluster = z.infer<typeof clusterSchema>;
 
 /** A cluster with hosts that scripts can reach. */
-export interface ClusterHosts extends HostReach {
+export interface ClusterHosts extends HostClient {
   readonly cluster: Cluster;
 }
 

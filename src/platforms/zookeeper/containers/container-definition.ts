@@ -8,7 +8,7 @@ import { ownProperty } from '../../../model/own-property.js';
 import { formatList } from '../../../model/wording.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
-import { type HostReach, printed, readServer } from '../../../servers/host/run-script.js';
+import { type HostClient, printed, readServer } from '../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import type { ContainerValues, StartDefinition } from '../../../servers/member/next-start/next-options.js';
 import type { HostView } from '../observe/host-view.js';
@@ -83,7 +83,7 @@ interface ContainerDefinition {
 
 /** Read-only. */
 export async function readContainerDefinition(
-  hosts: HostReach,
+  hosts: HostClient,
   view: HostView,
 ): Promise<ContainerDefinition> {
   if (view.container === null || view.container.mounts !== undefined) return { definition: null, update: '' };

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
-import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
+import { type HostClient, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import { hostScript } from '../../../servers/member/host-script.js';
 import type { HostView } from '../observe/host-view.js';
 
@@ -53,7 +53,7 @@ export function nextContainerLibrary({ unit }: Pick<HostView, 'unit'>): ShellPar
 
 /** Null: the server runs in no container. Read-only. */
 export async function readNextContainer(
-  hosts: HostReach,
+  hosts: HostClient,
   view: HostView,
 ): Promise<KnownHost<NextContainer> | HostUnknown | null> {
   if (view.container === null) return null;

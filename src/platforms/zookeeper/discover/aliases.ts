@@ -5,7 +5,7 @@ import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
-import { runHostScript, type HostReach } from '../../../servers/host/run-script.js';
+import { runHostScript, type HostClient } from '../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import type { FoundMember } from '../../../servers/member/discover/found-member.js';
 import type { FoundServer } from './listed-servers.js';
@@ -26,7 +26,7 @@ interface Names {
  * throws.
  */
 export async function findAliases(
-  hosts: HostReach,
+  hosts: HostClient,
   members: readonly FoundMember[],
   servers: readonly FoundServer[],
 ): Promise<Aliases> {
@@ -63,7 +63,7 @@ export async function findAliases(
   return aliases;
 }
 
-async function namesOn(hosts: HostReach, { asked }: FoundMember, names: readonly string[]): Promise<Names> {
+async function namesOn(hosts: HostClient, { asked }: FoundMember, names: readonly string[]): Promise<Names> {
   const script = shellScript(outputLibrary, resolveNames({ names }));
   const answer = await runHostScript(hosts, asked, script, { timeoutMs: 15_000 });
   const placesIn = (key: string): readonly string[] =>

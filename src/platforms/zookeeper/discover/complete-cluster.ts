@@ -10,7 +10,7 @@ import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { Checked, Fault } from '../../../model/fault.js';
 import { capital } from '../../../model/wording.js';
-import type { HostReach } from '../../../servers/host/run-script.js';
+import type { HostClient } from '../../../servers/host/run-script.js';
 import { type SettingValue, notFoundPath } from '../../../servers/host/cluster-spec.js';
 import type { FindEarlierFiles } from '../../contract/live-cluster.js';
 import { skippingTransport } from '../../contract/skip-unreachable.js';
@@ -119,7 +119,7 @@ function versionFault({ asked }: FoundMember, place: string): Fault {
 }
 
 /** Asks the named hosts first, then all servers that they list. Never throws. */
-export async function findEnsemble(hosts: HostReach, given: GivenCluster): Promise<FoundEnsemble> {
+export async function findEnsemble(hosts: HostClient, given: GivenCluster): Promise<FoundEnsemble> {
   const { ensemble, hosts: listed, paths } = given;
   const named = [...new Set([...ensemble, ...listed].map(({ address }) => address))];
   const configuration = paths.configuration?.includes('{') === true ? undefined : paths.configuration;
@@ -194,7 +194,7 @@ function sharesMachine({ transport }: GivenCluster, address: Address): boolean {
 
 /** Looks for each listed server that has not described itself, unless the cluster file says where its files are. */
 async function stoppedServers(
-  reach: HostReach,
+  reach: HostClient,
   given: GivenCluster,
   found: FoundEnsemble,
   onHosts: ReadonlyMap<Address, FoundMember>,
@@ -237,7 +237,7 @@ function namesFiles({ hosts, paths }: GivenCluster, address: Address): boolean {
 async function withVersion(
   given: GivenCluster,
   reading: Extract<MemberReading, { readonly kind: 'member' }>,
-  { transport, signal }: HostReach,
+  { transport, signal }: HostClient,
 ): Promise<MemberReading> {
   const { member } = reading;
   const { asked, server, id } = member;

@@ -7,7 +7,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { Checked } from '../../../model/fault.js';
-import { type HostReach, runHostScript } from '../../../servers/host/run-script.js';
+import { type HostClient, runHostScript } from '../../../servers/host/run-script.js';
 import { portsAt } from '../../../servers/host/cluster-spec.js';
 import type { EarlierFile } from '../../contract/live-cluster.js';
 import {
@@ -40,7 +40,7 @@ type FullHost = ClusterHost & Pick<Cluster, 'paths' | 'commands'>;
 
 /** Null if no host needs and confirms the earlier facts. Read-only. `files`: newest first. */
 export async function withEarlierFacts(
-  reach: HostReach,
+  reach: HostClient,
   given: GivenCluster,
   stopped: StoppedEnsemble,
   files: readonly EarlierFile[],
@@ -118,7 +118,7 @@ function tellsItself(member: FoundMember | undefined, before: FullHost | null): 
 
 /** The server on the host, if the host is still as `cluster` says. */
 async function confirm(
-  reach: HostReach,
+  reach: HostClient,
   cluster: Cluster,
   address: Address,
   addresses: readonly Address[],

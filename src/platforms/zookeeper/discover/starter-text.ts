@@ -6,7 +6,7 @@ import { emptyQuorumWarning, emptyServersGuide } from '../../../model/empty-serv
 import { capital, formatList } from '../../../model/wording.js';
 import { isSettingOn } from '../../../servers/member/read-server.js';
 import type { GivenCluster } from '../cluster-file/cluster-file.js';
-import { ownersOf } from '../../../servers/member/managing-programs.js';
+import { managingProgramsOf } from '../../../servers/member/managing-programs.js';
 import { commandsFor, detectService } from '../managers/registry.js';
 import type { DetectedService } from '../managers/service-manager.js';
 import type { FoundEnsemble } from './complete-cluster.js';
@@ -164,7 +164,7 @@ function allStopped(members: FoundEnsemble['members']): string {
 function ownerLines(members: FoundEnsemble['members']): readonly string[] {
   const hosts = new Map<string, readonly string[]>();
   for (const [address, { server }] of members)
-    for (const { seen, remedy } of ownersOf(server)) {
+    for (const { seen, remedy } of managingProgramsOf(server)) {
       const text = `${seen}. ${capital(remedy)}.`;
       hosts.set(text, [...(hosts.get(text) ?? []), address]);
     }

@@ -9,7 +9,7 @@ import { type Address, idOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import { containerLibrary } from '../../../servers/member/discover/discovery-scripts.js';
-import { type HostReach, printed, readHost, runHostScript } from '../../../servers/host/run-script.js';
+import { type HostClient, printed, readHost, runHostScript } from '../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../servers/host/shell-libraries.js';
 import { type ObservedServer, observeHost } from '../../../servers/member/observe-host.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
@@ -73,7 +73,7 @@ interface Trial {
 }
 
 /** Read-only. Never throws. */
-export async function findStoppedServer(reach: HostReach, sought: SoughtMember): Promise<StoppedServer> {
+export async function findStoppedServer(reach: HostClient, sought: SoughtMember): Promise<StoppedServer> {
   const { address, id, own, others, sharesMachine } = sought;
   const script = shellScript(outputLibrary, containerLibrary, findStoppedFile({}));
   const engines = await readHost(reach, address, script, containersSchema, { timeoutMs });
@@ -155,7 +155,7 @@ function comesFirst(candidate: FoundMember, others: readonly FoundMember[]): boo
 
 /** Null: the host contradicts the candidate. A host that does not answer contradicts nothing, so that ends the search. */
 async function tryCandidate(
-  reach: HostReach,
+  reach: HostClient,
   { address, id, others, clusterWith }: SoughtMember,
   candidate: FoundMember,
   containerUnits: readonly string[],

@@ -30,7 +30,7 @@ import { ownerFaults, ownerFindings } from './owner-checks.js';
 import { settingFindings } from '../../../servers/checks/settings/setting-checks.js';
 import { type PlainMember, readNewHost, type PlainStart, readPlainMember } from './plain-member.js';
 import { addressFindings, rightFindings, startFindings } from './start-checks.js';
-import { diskSiteOf } from '../../../servers/storage/disk-access.js';
+import { diskAccessOf } from '../../../servers/storage/disk-access.js';
 import { plannedDiskProblems } from '../../../servers/storage/retention/planned-retention.js';
 
 type ExaminedHosts = ClusterHosts & Pick<MemberSource<PlainMember>, 'readings'>;
@@ -58,12 +58,12 @@ export async function examineEnsemble(
       Promise.all(viewsOf(added).map((view) => readNewHost(watched, view))),
       plan === undefined ? [] : checkPlannedHosts(watched, plan, observers, observeOnce, observeService),
     ]);
-    const site = diskSiteOf(watched, clientReach(hosts.cluster), observeService);
+    const access = diskAccessOf(watched, clientReach(hosts.cluster), observeService);
     return {
       ...checked,
       starts,
       ofSteps,
-      ofDisks: await plannedDiskProblems(site, request, checked.checks.findings),
+      ofDisks: await plannedDiskProblems(access, request, checked.checks.findings),
     };
   });
   const { checks, verdicts, answers, starts, ofSteps, ofDisks } = result;

@@ -2,11 +2,11 @@
 
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
-import { type Owner, ownersOf } from '../../../servers/member/managing-programs.js';
+import { type Owner, managingProgramsOf } from '../../../servers/member/managing-programs.js';
 import type { PlainMember, PlainStart } from './plain-member.js';
 
 function ownersOn({ view, start }: PlainStart, text: string): readonly Owner[] {
-  return ownersOf({ configuration: view.configurationPath, text, ownerSign: start.ownerSign });
+  return managingProgramsOf({ configuration: view.configurationPath, text, ownerSign: start.ownerSign });
 }
 
 function zooCfgOf(member: PlainMember | undefined): string {

@@ -20,7 +20,7 @@ import {
   readMember,
   type StartReading,
   startSchema,
-  type ServerStarter,
+  type ServerSupervisor,
   nextStartScript,
 } from '../../../servers/member/read-member.js';
 import type { ClusterHosts } from '../cluster-file/cluster-file.js';
@@ -97,10 +97,10 @@ function nextAccountScript({ view, paths }: ConfiguredMember<HostView>): string 
   );
 }
 
-const containerRemedy: typeof hostRemedy = (cure, member) =>
-  cure.kind === 'known-error' && cure.message.subject === 'own-name'
+const containerRemedy: typeof hostRemedy = (remedyKind, member) =>
+  remedyKind.kind === 'known-error' && remedyKind.message.subject === 'own-name'
     ? wildcardRemedy
-    : hostRemedy(cure, member);
+    : hostRemedy(remedyKind, member);
 
 /** Reads a host that will get a server. Null if it does not answer. Read-only. */
 export async function readNewHost(hosts: ClusterHosts, view: HostView): Promise<PlainStart | null> {
@@ -109,7 +109,7 @@ export async function readNewHost(hosts: ClusterHosts, view: HostView): Promise<
   return start.kind === 'unknown' ? null : { view, start, ownName: view.dial };
 }
 
-export function starterOf(view: HostView): ServerStarter {
+export function starterOf(view: HostView): ServerSupervisor {
   const { commands, unit } = view;
   const withoutSudo = unit === null ? (commands.isByHand === true ? 'signal' : 'nothing') : 'systemctl';
   return {

@@ -5,7 +5,7 @@ import type { HostUnknown } from '../../../engine/contract/observation.js';
 import { bootLibrary } from '../../../servers/member/discover/discovery-scripts.js';
 import {
   lackingSpace,
-  lackWords,
+  formatLackOfSpace,
   logBlockBytes,
   spaceLibrary,
   spaceRemedy,
@@ -13,7 +13,7 @@ import {
   type SpaceUse,
 } from '../../../servers/host/free-space.js';
 import { asServerLibrary } from '../../../servers/member/read-server.js';
-import { type HostReach, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
+import { type HostClient, type KnownHost, printed, readServer } from '../../../servers/host/run-script.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { settingsIn } from '../../../servers/member/zoo-cfg/properties.js';
 import { hostScript } from '../../../servers/member/host-script.js';
@@ -94,7 +94,7 @@ export type HostReading = KnownHost<Readonly<z.infer<typeof answerSchema>>>;
 
 /** Reads the host. `account`: the account of the other members' servers; empty when it is not known. */
 export function readResources(
-  hosts: HostReach,
+  hosts: HostClient,
   host: HostView,
   account: string,
 ): Promise<HostReading | HostUnknown> {
@@ -125,7 +125,7 @@ function script(host: HostView, account: string): string {
   );
 }
 
-/** The host without its snapshots and logs. If they must be kept, `diskFate` demands the space beside them. */
+/** The host without its snapshots and logs. If they must be kept, `decideRetention` demands the space beside them. */
 export function asEmptied(reading: HostReading): HostReading {
   const folders = reading.ownFiles.map((line) => line.split(' '));
   const emptied = (place: Place): Place => ({
@@ -235,6 +235,6 @@ function rightFaults(reading: HostReading, place: Place): HostProblem[] {
 
 function spaceFaults({ address, backups }: HostReading, uses: readonly SpaceUse[]): HostProblem[] {
   return lackingSpace(uses).map((lack) =>
-    hostFault(address, lackWords(lack, 'the run needs'), spaceRemedy(lack.folder, backups)),
+    hostFault(address, formatLackOfSpace(lack, 'the run needs'), spaceRemedy(lack.folder, backups)),
   );
 }

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { standInProgram } from '../../../../test/support/stand-in-program.js';
-import { lineForHost } from '../../../servers/host/connections/command-line-for-host.js';
+import { commandLineForHost } from '../../../servers/host/connections/command-line-for-host.js';
 import { processCommands } from './commands.js';
 import { bareStart } from './start-line.js';
 import { unitService } from './systemd.js';
@@ -21,7 +21,7 @@ test('the start of a service manager loses the wait for its process, and keeps i
 
 test('a plain command has the login of the cluster file', () => {
   const ssh = { configFile: '/my hosts', user: 'ops', port: 2222, sudo: 'passwordless' } as const;
-  expect(lineForHost({ transport: 'ssh', ssh }, 'zk2', 'docker start zk')).toBe(
+  expect(commandLineForHost({ transport: 'ssh', ssh }, 'zk2', 'docker start zk')).toBe(
     "ssh -F '/my hosts' -l ops -p 2222 zk2 sudo docker start zk",
   );
 });
@@ -32,7 +32,7 @@ test.each(['none', 'passwordless', 'password'] as const)(
     standInProgram('ssh', '[ "$1" != -t ] || shift; shift; exec sh -c "$*"');
     standInProgram('sudo', 'RIGHTS=root exec "$@"');
     const script = `text='a\\nb  100%s'\nprintf '%s|' "$text" "it's" "$RIGHTS"`;
-    const line = lineForHost({ transport: 'ssh', ssh: { sudo } }, 'zk2', script);
+    const line = commandLineForHost({ transport: 'ssh', ssh: { sudo } }, 'zk2', script);
     expect(line).not.toContain('\n');
     expect(execFileSync('sh', ['-c', line], { encoding: 'utf8' })).toBe(
       `a\\nb  100%s|it's|${sudo === 'none' ? '' : 'root'}|`,

@@ -2,7 +2,7 @@
 
 import type { Address } from '../../../model/ensemble.js';
 import { hasSecret } from '../../../model/secrets.js';
-import { lineForHost } from '../../../servers/host/connections/command-line-for-host.js';
+import { commandLineForHost } from '../../../servers/host/connections/command-line-for-host.js';
 import type { Cluster } from '../cluster-file/cluster-file.js';
 import { hostView } from '../observe/host-view.js';
 import type { ServiceCommands } from './service-manager.js';
@@ -13,7 +13,7 @@ export function startLine(cluster: Cluster, address: Address): string | null {
   if (host === undefined || host.commands.unknown !== undefined) return null;
   const parts = bareStart(host.commands);
   if (parts.some(hasSecret)) return null;
-  const lines = parts.map((part) => lineForHost(cluster, host.dial, part));
+  const lines = parts.map((part) => commandLineForHost(cluster, host.dial, part));
   return lines.join('; ');
 }
 

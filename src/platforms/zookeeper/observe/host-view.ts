@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { invariant } from '../../../model/invariant.js';
 import { type Address, type Ensemble, ensembleOf } from '../../../model/ensemble.js';
 import type { ClientReach } from '../../../clients/zookeeper/access.js';
-import { siteReach } from '../../../servers/host/access/client-access.js';
+import { clientReachOf } from '../../../servers/host/access/client-access.js';
 import { connectorOver } from '../../../servers/host/connections/cluster-connector.js';
 import { transportFor } from '../../../servers/host/connections/transport-for.js';
 import {
@@ -93,5 +93,5 @@ export function viewOf(cluster: Cluster, address: Address): HostView {
 
 /** How clients reach the members of a plain ensemble: directly, or over SSH. */
 export function clientReach(cluster: Cluster): ClientReach {
-  return siteReach(cluster, () => connectorOver(transportFor(cluster)));
+  return clientReachOf(cluster, () => connectorOver(transportFor(cluster)));
 }

@@ -17,34 +17,35 @@ import { ownershipOn } from '../observe/ownership.js';
 import { zookeeperPlatform } from '../platform.js';
 import { serverListTasks } from '../tasks/list-tasks.js';
 import { checkGone } from './check-gone.js';
-import { markDisks, unmarkDisks } from '../../../servers/recovery/marker-files.js';
+import { writeMarkerFiles, removeMarkerFiles } from '../../../servers/recovery/marker-files.js';
 import { withSecondTry } from '../../../engine/recovery/late-answers.js';
 import { onEachHost, claimFile, patientTransport } from '../../../servers/recovery/run-on-hosts.js';
 import { requestOf } from '../../../servers/recovery/alternative-commands.js';
 import { recoveredFiles, recoveredList } from './recovered-files.js';
-import type { NewData, RecoverySite, SiteWork } from '../../../servers/recovery/recovery-driver.js';
+import type { NewData, RecoveryDriver, RecoveryContext } from '../../../servers/recovery/recovery-driver.js';
 
 const stopSurvivorFile = shellFile(new URL('./shell/stop-survivor.sh', import.meta.url), ['is_left_out']);
 const startRecoveredFile = shellFile(new URL('./shell/start-recovered.sh', import.meta.url), ['enables']);
 const replaceDataFile = shellFile(new URL('./shell/replace-data.sh', import.meta.url));
 
-type HostWork = SiteWork & { readonly hosts: ClusterHosts };
+type HostWork = RecoveryContext & { readonly hosts: ClusterHosts };
 
-export function hostSite(cluster: Cluster, transport: Transport, plan: Plan): RecoverySite {
-  const onHosts = (work: SiteWork): HostWork => ({ ...work, hosts: { ...work.hosts, cluster } });
+export function hostDriver(cluster: Cluster, transport: Transport, plan: Plan): RecoveryDriver {
+  const onHosts = (work: RecoveryContext): HostWork => ({ ...work, hosts: { ...work.hosts, cluster } });
   return {
     cluster,
     platform: zookeeperPlatform(cluster, transport),
     transport,
     diskTransport: () => transport,
     copiesEarly: true,
-    claim: async (work) => markDisks(work, await ownershipOn(onHosts(work).hosts, work.recovery.survivors)),
+    claim: async (work) =>
+      writeMarkerFiles(work, await ownershipOn(onHosts(work).hosts, work.recovery.survivors)),
     stopObstacle: (work) => returnedHost(onHosts(work)),
     stop: (work) => withSecondTry(work.context, () => stopSurvivors(onHosts(work))),
     replace: (work, data) => replaceFiles(onHosts(work), data),
     start: ({ hosts, targets }) => startAll({ ...hosts, cluster }, targets),
     lastChecks: (stages) => serverListTasks(cluster, transport, plan).afterRun(stages),
-    release: unmarkDisks,
+    release: removeMarkerFiles,
     lostAmong: async (addresses, signal) => {
       const hosts = { cluster, transport, signal };
       // One late answer must not put --gone into a command.

@@ -6,7 +6,7 @@ import { compareVersions } from '../../../model/change/upgrade.js';
 import { formatList } from '../../../model/wording.js';
 import { isInFipsMode } from '../../../servers/checks/security/quorum-certificates.js';
 import { askJava, pathIn } from '../../../servers/storage/java/run-java.js';
-import type { HostReach } from '../../../servers/host/run-script.js';
+import type { HostClient } from '../../../servers/host/run-script.js';
 import type { PlainMember } from '../examine/plain-member.js';
 
 const jaasOption = 'java.security.auth.login.config';
@@ -21,7 +21,7 @@ interface Logins {
 
 /** `members`: the servers that use SASL, once for each set of sections that they have during the plan. Read-only. */
 export async function loginProblems(
-  hosts: HostReach,
+  hosts: HostClient,
   members: readonly PlainMember[],
 ): Promise<readonly HostProblem[]> {
   const salt = randomUUID();
@@ -31,7 +31,7 @@ export async function loginProblems(
 }
 
 async function readLogins(
-  hosts: HostReach,
+  hosts: HostClient,
   member: PlainMember,
   salt: string,
 ): Promise<Logins | HostProblem> {

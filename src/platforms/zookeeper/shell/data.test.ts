@@ -89,7 +89,9 @@ describe('install', () => {
 
   test('asks for the fate of the disk, and leaves it after a refusal', async () => {
     const { platform, files } = usedHost();
-    const spy = vi.spyOn(fates, 'diskFate').mockResolvedValue({ kind: 'refused', reason: '', remedy: '' });
+    const spy = vi
+      .spyOn(fates, 'decideRetention')
+      .mockResolvedValue({ kind: 'refused', reason: '', remedy: '' });
     onTestFinished(() => spy.mockRestore());
     const context = { ...actionContext(never), disks: { givenUp: [] } as unknown as RunDisks };
     expect(await platform.perform({ ...install, leftovers: 'wipe' }, context)).toMatchObject({

@@ -8,7 +8,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { printed, readServer } from '../../host/run-script.js';
 import { parseSocketAddress } from '../../host/socket-address.js';
-import { dialAddress, type SiteHosts, serverView, type Site } from '../../host/cluster-spec.js';
+import { dialAddress, type ClusterClient, serverView, type ClusterSpec } from '../../host/cluster-spec.js';
 import { hostScript } from '../../member/host-script.js';
 
 const listClients = shellFile(new URL('./shell/list-clients.sh', import.meta.url), ['client_port']);
@@ -26,7 +26,7 @@ type ConnectionsReading =
   | { readonly kind: 'unknown'; readonly address: Address; readonly reason: string };
 
 /** Lists the clients of a member, as {@link readConnections} finds them. Never throws. */
-export async function readClients(hosts: SiteHosts, member: Address): Promise<ClientsReading> {
+export async function readClients(hosts: ClusterClient, member: Address): Promise<ClientsReading> {
   const reading = await readConnections(hosts, member);
   return reading.kind === 'unknown'
     ? reading
@@ -37,7 +37,7 @@ export async function readClients(hosts: SiteHosts, member: Address): Promise<Cl
  * Reads the clients of a member, without the connections of this process. The kernel of the host knows them for every version
  * of ZooKeeper, whatever commands it allows, and also behind TLS. A member that does not run has none. Never throws.
  */
-export async function readConnections(hosts: SiteHosts, member: Address): Promise<ConnectionsReading> {
+export async function readConnections(hosts: ClusterClient, member: Address): Promise<ConnectionsReading> {
   const host = serverView(hosts.cluster, member);
   if (host === undefined)
     return { kind: 'unknown', address: member, reason: 'the cluster file has no such host' };
@@ -61,7 +61,7 @@ export async function readConnections(hosts: SiteHosts, member: Address): Promis
 }
 
 export function ofApplications<End extends ClientEnd>(
-  { ownClients = [] }: Site,
+  { ownClients = [] }: ClusterSpec,
   ends: readonly End[],
 ): readonly End[] {
   return ends.filter(({ address }) => !ownClients.includes(canonicalIpv6(address) ?? address));

@@ -14,7 +14,7 @@ import { observersAtEnd } from '../../../planner/observer-changes.js';
 import type { Plan, Stage } from '../../../planner/plan.js';
 import { notRebuiltYet } from '../../../planner/stage-state.js';
 import { hasPods } from '../../../planner/work/stage-work.js';
-import { type SiteHosts, serverView } from '../../host/cluster-spec.js';
+import { type ClusterClient, serverView } from '../../host/cluster-spec.js';
 import { readConnections } from './read-clients.js';
 import { shorterThan, type SessionHosts } from './short-sessions.js';
 import { applicationSessions, endedSessions, followed } from './followed-sessions.js';
@@ -31,16 +31,16 @@ type Count =
  * The count before the run, and the comparison after each stage. Read-only.
  * `lateMs`: how much longer healthy clients can need on this platform. Only a run that would stop waits for that.
  */
-export function sessionTasks(site: Omit<SessionHosts, 'signal'>, plan: Plan, lateMs = 0): RunTasks {
+export function sessionTasks(cluster: Omit<SessionHosts, 'signal'>, plan: Plan, lateMs = 0): RunTasks {
   const { from, down, gone, stages, observers = noObservers } = plan;
   const countOn = (servers: readonly Address[], signal: AbortSignal): Promise<Count> =>
-    countConnections({ ...site, signal }, servers);
+    countConnections({ ...cluster, signal }, servers);
   const first = readingTask('sessions', 'count the sessions of the clients', async ({ signal, sleep }) => {
     const servers = addressesIn(from, observers.from).filter((address) => !down.includes(address));
     const count = await countOn(servers, signal);
     if (count.kind === 'unknown') return notCounted(count.reason);
     if (count.connections === 0) return counted({ connections: 0, missing: 0 }, 'no client is connected');
-    const hosts = { ...site, signal };
+    const hosts = { ...cluster, signal };
     const earlier = new Set((await applicationSessions(hosts, servers))?.map(({ id }) => id));
     // A monitor that asks `ruok` has a connection for a moment only.
     await sleep(pollMs / 2, signal);
@@ -76,7 +76,7 @@ export function sessionTasks(site: Omit<SessionHosts, 'signal'>, plan: Plan, lat
         context,
       );
       if (count.kind === 'unknown') return notCounted(count.reason);
-      const ended = await endedSessions({ ...site, signal: context.signal }, servers, context);
+      const ended = await endedSessions({ ...cluster, signal: context.signal }, servers, context);
       return judge(plan, stage, before, { connections: count.connections, ...(ended && { ended }) }, context);
     });
   return {
@@ -95,7 +95,7 @@ export function lastingCount(counts: readonly number[]): number | undefined {
   return counts.length === 0 ? undefined : Math.min(...counts.slice(-2));
 }
 
-async function countConnections(hosts: SiteHosts, servers: readonly Address[]): Promise<Count> {
+async function countConnections(hosts: ClusterClient, servers: readonly Address[]): Promise<Count> {
   const listed = servers.filter((address) => serverView(hosts.cluster, address) !== undefined);
   const readings = await Promise.all(listed.map((address) => readConnections(hosts, address)));
   let connections = 0;
@@ -108,7 +108,7 @@ async function countConnections(hosts: SiteHosts, servers: readonly Address[]): 
 }
 
 /** Whether each of these servers has shown that no client is connected to it. */
-export async function haveNoClients(hosts: SiteHosts, servers: readonly Address[]): Promise<boolean> {
+export async function haveNoClients(hosts: ClusterClient, servers: readonly Address[]): Promise<boolean> {
   const count = await countConnections(hosts, servers);
   return count.kind === 'known' && count.connections === 0;
 }

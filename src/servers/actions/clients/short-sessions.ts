@@ -7,11 +7,11 @@ import { type ConnectedSession, readSessions } from '../../../clients/zookeeper/
 import type { ShortSessions } from '../../../engine/contract/client-sessions.js';
 import type { Address } from '../../../model/ensemble.js';
 import { observeHost } from '../../member/observe-host.js';
-import type { SiteHosts } from '../../host/cluster-spec.js';
+import type { ClusterClient } from '../../host/cluster-spec.js';
 import { ofApplications } from './read-clients.js';
 
-/** A site whose hosts and client ports can be asked. */
-export interface SessionHosts extends SiteHosts {
+/** A cluster whose hosts and client ports can be asked. */
+export interface SessionHosts extends ClusterClient {
   readonly reach: ClientReach;
 }
 

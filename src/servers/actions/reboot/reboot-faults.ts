@@ -7,7 +7,7 @@ import { formatList } from '../../../model/wording.js';
 import type { Stage } from '../../../planner/plan.js';
 import { reboots, rollingWorkOf } from '../../../planner/work/stage-work.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
-import { type HostReach, type KnownHost, printed, readHost } from '../../host/run-script.js';
+import { type HostClient, type KnownHost, printed, readHost } from '../../host/run-script.js';
 import { rebootLibrary, ownBootId, printedBootId } from './boot-id.js';
 import { erasedProblems, printedErasedFile } from './erased-files.js';
 import type { RebootedHost } from './reboot-host.js';
@@ -38,7 +38,7 @@ export interface CheckedServer extends Pick<RebootedHost, 'dial' | 'script'> {
  * @param servers all members and observers. One that does not reboot itself can share a machine with one that does.
  */
 export async function rebootFaults(
-  reach: HostReach,
+  reach: HostClient,
   stages: readonly Stage[],
   servers: ReadonlyMap<Address, CheckedServer>,
 ): Promise<readonly HostProblem[]> {

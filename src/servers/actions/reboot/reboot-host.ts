@@ -14,7 +14,7 @@ import type { Address } from '../../../model/ensemble.js';
 import { typedDuration } from '../../../model/typed-duration.js';
 import { pause } from '../../../remote/pause.js';
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
-import { type HostReach, printed, readHost, runHostScript } from '../../host/run-script.js';
+import { type HostClient, printed, readHost, runHostScript } from '../../host/run-script.js';
 import { loginLibrary, outputLibrary } from '../../host/shell-libraries.js';
 import { failed, inTurn } from '../../../engine/contract/outcome.js';
 import { rebootLibrary, ownBootId, printedBootId } from './boot-id.js';
@@ -47,13 +47,13 @@ export interface RebootedHost {
 }
 
 /** How the action reaches the host, and tells the operator what it waits for. */
-export interface RebootReach extends HostReach {
+export interface RebootClient extends HostClient {
   readonly say?: ((text: string) => void) | undefined;
 }
 
 /** Reboots the host once, however often it is called with this stamp. Never throws. */
 export async function rebootHost(
-  reach: RebootReach,
+  reach: RebootClient,
   host: RebootedHost,
   action: RebootAction,
 ): Promise<Outcome> {
@@ -77,7 +77,7 @@ export async function rebootHost(
 
 /** Requests the reboot if it is still to come, and waits until the host has booted. */
 async function awaitNewBoot(
-  reach: RebootReach,
+  reach: RebootClient,
   dial: string,
   { address, limitMs }: RebootAction,
   formerBoot: string,
@@ -111,7 +111,7 @@ async function awaitNewBoot(
 type Request =
   { readonly kind: 'accepted' | 'unanswered' } | { readonly kind: 'refused'; readonly reason: string };
 
-async function askForReboot(reach: HostReach, dial: string, formerBoot: string): Promise<Request> {
+async function askForReboot(reach: HostClient, dial: string, formerBoot: string): Promise<Request> {
   const script = shellScript(
     outputLibrary,
     loginLibrary,
@@ -123,7 +123,7 @@ async function askForReboot(reach: HostReach, dial: string, formerBoot: string):
   return answer.ran ? { kind: 'refused', reason: answer.reason } : { kind: 'unanswered' };
 }
 
-async function awaitEndOfBoot(reach: RebootReach, dial: string, address: Address): Promise<void> {
+async function awaitEndOfBoot(reach: RebootClient, dial: string, address: Address): Promise<void> {
   const untilMs = performance.now() + startingLimitMs;
   while (!reach.signal.aborted && performance.now() < untilMs) {
     const now = await readBootOf(reach, dial);
@@ -133,7 +133,7 @@ async function awaitEndOfBoot(reach: RebootReach, dial: string, address: Address
   }
 }
 
-function readBootOf(reach: HostReach, dial: string) {
+function readBootOf(reach: HostClient, dial: string) {
   return readHost(
     reach,
     dial,

@@ -3,7 +3,12 @@
 import type { MemberChecks, MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
-import { compareCounts, compareData, type DataPorts, maxCountAttempts } from '../../checks/data/same-data.js';
+import {
+  compareCounts,
+  compareData,
+  type DataQueries,
+  maxCountAttempts,
+} from '../../checks/data/same-data.js';
 
 export interface Agreement {
   /** Whether the members' counts of wrong digests were compared. */
@@ -24,7 +29,7 @@ const patientAttempts = 200;
 
 /** `serving`: those of the `voters` that lead or follow. Opens and closes sessions. */
 export async function agreeingMembers(
-  ports: DataPorts,
+  ports: DataQueries,
   serving: readonly ServiceObservation[],
   voters: number,
 ): Promise<Agreement> {

@@ -23,7 +23,7 @@ import type { SnapshotScan } from '../../storage/formats/snapshot-format.js';
 import { readDisk, scanFiles } from '../../storage/disk/read-disk.js';
 import { compareSnapshotDigest } from '../../storage/tree/snapshot-digest.js';
 import { type FilePart, piecesOf, type ScannedLog } from '../../storage/disk/transaction-chain.js';
-import { type HistoryReach, historyStart, maxSnapshots, reachOf } from './restore-window.js';
+import { type RestoreWindow, historyStart, maxSnapshots, restoreWindowOf } from './restore-window.js';
 
 /** Each function can throw {@link DiskUnknownError}. */
 export interface RunningMember {
@@ -51,7 +51,7 @@ export interface ChosenParts {
   /** Whether the logs do not lead from the oldest snapshot to `last`. */
   readonly hasGap: boolean;
   /** Null: no snapshot leads to earlier moments. */
-  readonly reach: HistoryReach | null;
+  readonly reach: RestoreWindow | null;
   /** The logs from the newest snapshot to `last`, the oldest first, and then that snapshot. */
   readonly needed: readonly ChosenPart[];
   /** What leads to earlier moments, the newest first. */
@@ -86,7 +86,7 @@ export async function chooseParts(member: RunningMember): Promise<ChosenParts> {
     last: content.last,
     hasDigest: content.hasDigest,
     hasGap: start !== 'empty-tree' && start !== snapshots.at(-1)?.file,
-    reach: start && reachOf(start, disk.listing),
+    reach: start && restoreWindowOf(start, disk.listing),
     needed: [...parts, ...snapshots].filter(isNeeded),
     older: [...parts, ...snapshots.filter(({ file }) => file.zxid >= reachesBack)]
       .filter((part) => !isNeeded(part))

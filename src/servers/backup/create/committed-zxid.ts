@@ -8,7 +8,7 @@ import { hasCode, ZooKeeperError } from '../../../clients/zookeeper/error.js';
 import type { Address } from '../../../model/ensemble.js';
 import { withLimit } from '../../../time/limit.js';
 import { DiskUnknownError } from '../../storage/disk/disk-files.js';
-import type { DiskSite } from '../../storage/history/ensemble-history.js';
+import type { DiskAccess } from '../../storage/disk-access.js';
 
 const unusedVersion = 2 ** 31 - 1;
 
@@ -19,7 +19,7 @@ const unusedVersion = 2 ** 31 - 1;
  * `sync` alone would not prove that: a leader answers it without a quorum, also after the others have elected a new one.
  * Nor would a new session, with `localSessionsEnabled`. But a refused write is a transaction too, and needs no rights.
  */
-export async function committedZxid({ reach, signal: stop }: DiskSite, member: Address): Promise<bigint> {
+export async function committedZxid({ reach, signal: stop }: DiskAccess, member: Address): Promise<bigint> {
   try {
     return await withLimit({ limitMs: 30_000, stop }, ({ signal }) =>
       withConnection({ ...serverReach(reach, member), signal }, async (connection) => {

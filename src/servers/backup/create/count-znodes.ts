@@ -12,7 +12,7 @@ export type ZnodeCount =
   | { readonly kind: 'unknown'; readonly reason: string };
 
 /** The needed logs must pass first, the oldest first, and then the needed snapshot. */
-export class PassingCount {
+export class ZnodeCounter {
   readonly #needed: readonly ChosenPart[];
   readonly #history: ZnodeHistory;
   /** Null when it has finished or failed. It holds each znode that the needed logs change. */

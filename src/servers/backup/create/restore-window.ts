@@ -38,27 +38,27 @@ export function historyStart(
 }
 
 /** The earliest moment of an archive: its zxid, and its age by the clock of the member. */
-export interface HistoryReach {
+export interface RestoreWindow {
   readonly zxid: bigint;
   readonly ageMs: number;
 }
 
-export function reachOf(start: DiskFile | 'empty-tree', { listedAt }: DiskListing): HistoryReach {
+export function restoreWindowOf(start: DiskFile | 'empty-tree', { listedAt }: DiskListing): RestoreWindow {
   return start === 'empty-tree' || isEmptyTree(start)
     ? { zxid: 0n, ageMs: Infinity }
     : { zxid: start.zxid, ageMs: Math.max(0, listedAt - start.changedAt) };
 }
 
 /** The reach if the logs have no gap, which their names do not show. Null: the listing has no file. */
-export function listedReach(listing: DiskListing): HistoryReach | null {
+export function listedRestoreWindow(listing: DiskListing): RestoreWindow | null {
   const oldest = newestFirst(listing.files, 'snapshot').slice(0, maxSnapshots).at(-1);
   const log = newestFirst(listing.files, 'log').findLast(({ zxid }) => isFirstOfAll(zxid));
   const hasLaterLog = listing.files.some(
     ({ kind, zxid }) =>
       kind === 'log' && log !== undefined && zxid > log.zxid && zxid <= (oldest?.zxid ?? 0n),
   );
-  if (log !== undefined && !hasLaterLog) return reachOf('empty-tree', listing);
-  return oldest === undefined ? null : reachOf(oldest, listing);
+  if (log !== undefined && !hasLaterLog) return restoreWindowOf('empty-tree', listing);
+  return oldest === undefined ? null : restoreWindowOf(oldest, listing);
 }
 
 export interface BackupCandidate {
@@ -67,7 +67,7 @@ export interface BackupCandidate {
   /** It has counted wrong digests. */
   readonly isDoubted: boolean;
   /** Null: its disk was not listed. */
-  readonly reach: HistoryReach | null;
+  readonly reach: RestoreWindow | null;
 }
 
 /**

@@ -7,12 +7,13 @@ import { pause } from '../../../remote/pause.js';
 import { type DiskFiles, DiskUnknownError } from '../../storage/disk/disk-files.js';
 import { hostDisk } from '../../storage/disk/host-disk.js';
 import { unknownBecause } from '../../storage/disk/read-disk.js';
-import { dataPortsOf } from '../../checks/data/data-queries.js';
-import { type DiskSite, servingLeader } from '../../storage/history/ensemble-history.js';
+import { dataQueriesOf } from '../../checks/data/data-queries.js';
+import { servingLeader } from '../../storage/history/ensemble-history.js';
+import type { DiskAccess } from '../../storage/disk-access.js';
 import { type Agreement, agreeingMembers } from './agreeing-members.js';
 import { chooseParts, type RunningMember } from './choose-file-parts.js';
 import { committedZxid } from './committed-zxid.js';
-import { type BackupCandidate, listedReach, rankedMembers } from './restore-window.js';
+import { type BackupCandidate, listedRestoreWindow, rankedMembers } from './restore-window.js';
 import type { BackupManifest } from './manifest.js';
 import type { WriteBytes } from './tar-writer.js';
 import { writeArchive, type WrittenArchive } from './write-archive.js';
@@ -24,7 +25,7 @@ export interface ArchiveOutput {
 }
 
 export interface BackupJob {
-  readonly site: DiskSite;
+  readonly access: DiskAccess;
   /** `zookeeper` is for a member that does not tell its version. */
   readonly about: Omit<BackupManifest, 'member' | 'last' | 'znodes' | 'files'>;
   readonly output: ArchiveOutput;
@@ -57,7 +58,7 @@ const pausesMs = [2000, 5000];
 
 /** Throws only as the output does. */
 export async function takeBackup(job: BackupJob): Promise<BackupEnd> {
-  const { signal } = job.site;
+  const { signal } = job.access;
   let end = await tryMembers(job);
   for (const pauseMs of pausesMs) {
     if (end.kind === 'written' || end.kind === 'broken-off' || signal.aborted) break;
@@ -68,39 +69,39 @@ export async function takeBackup(job: BackupJob): Promise<BackupEnd> {
   return end;
 }
 
-async function tryMembers({ site, about, output, say, warn }: BackupJob): Promise<BackupEnd> {
-  const services = await Promise.all(about.members.map(({ address }) => site.observeService(address)));
+async function tryMembers({ access, about, output, say, warn }: BackupJob): Promise<BackupEnd> {
+  const services = await Promise.all(about.members.map(({ address }) => access.observeService(address)));
   const reasons = new Map(services.map(({ address, evidence }) => [address, evidence]));
   const failed = (kind: NoBackup['kind'], differing: NoBackup['differing'] = []): NoBackup => ({
     kind,
     differing,
     seen: [...reasons].map(([address, reason]) => `${address}: ${reason}`),
   });
-  if (await hasTwoQuorums(site, services)) return failed('two-ensembles');
+  if (await hasTwoQuorums(access, services)) return failed('two-ensembles');
   const leader = servingLeader(services);
   const serving = [...services.filter(({ mode }) => mode === 'follower'), ...(leader ? [leader] : [])];
   if (serving.length === 0) return failed('none-serves');
   const [agreement, listings] = await Promise.all([
-    agreeingMembers(dataPortsOf(site), serving, services.length),
-    Promise.all(serving.map(({ address }) => listDisk(site, address).catch(unknownBecause))),
+    agreeingMembers(dataQueriesOf(access), serving, services.length),
+    Promise.all(serving.map(({ address }) => listDisk(access, address).catch(unknownBecause))),
   ]);
   const { differing, trusted, doubted } = agreement;
   for (const { host, seen } of differing) if (host !== null) reasons.set(host, seen);
   if (trusted.length === 0) return failed('no-majority');
   let waiting = serving.flatMap(({ address, version }, index): readonly Candidate[] => {
     const disk = listings[index];
-    const reach = disk !== undefined && 'listing' in disk ? listedReach(disk.listing) : null;
+    const reach = disk !== undefined && 'listing' in disk ? listedRestoreWindow(disk.listing) : null;
     const standing = { isLeader: address === leader?.address, isDoubted: doubted.includes(address) };
     return trusted.includes(address) ? [{ address, version, ...standing, reach, wasScanned: false }] : [];
   });
-  while (!site.signal.aborted) {
+  while (!access.signal.aborted) {
     const [best, ...others] = rankedMembers(waiting);
     if (best === undefined) break;
     const { address, version } = best;
     waiting = others;
     try {
       say(`Reading the snapshots and logs of ${address}.`);
-      const parts = await chooseParts(runningMember(site, address, say));
+      const parts = await chooseParts(runningMember(access, address, say));
       const scanned = { ...best, reach: parts.reach, wasScanned: true };
       if (!best.wasScanned && parts.hasGap && rankedMembers([scanned, ...others])[0] !== scanned) {
         say(`The logs of ${address} have a gap, so another member can reach further back.`);
@@ -117,7 +118,7 @@ async function tryMembers({ site, about, output, say, warn }: BackupJob): Promis
       };
     } catch (error) {
       const { reason } = unknownBecause(error);
-      if (site.signal.aborted || !(await output.rewind()))
+      if (access.signal.aborted || !(await output.rewind()))
         return { kind: 'broken-off', seen: [`${address}: ${reason}`], differing };
       reasons.set(address, reason);
       warn(`No backup from ${address}: ${reason}`);
@@ -133,27 +134,27 @@ interface Candidate extends BackupCandidate {
 }
 
 /** A leader that is cut off still calls itself so for some seconds, but commits nothing. */
-async function hasTwoQuorums(site: DiskSite, services: readonly ServiceObservation[]): Promise<boolean> {
+async function hasTwoQuorums(access: DiskAccess, services: readonly ServiceObservation[]): Promise<boolean> {
   const leaders = services.filter(({ mode }) => mode === 'leader');
   if (leaders.length < 2) return false;
-  const commits = await Promise.allSettled(leaders.map(({ address }) => committedZxid(site, address)));
+  const commits = await Promise.allSettled(leaders.map(({ address }) => committedZxid(access, address)));
   return commits.filter(({ status }) => status === 'fulfilled').length > 1;
 }
 
 /** Throws {@link DiskUnknownError}. */
-async function listDisk(site: DiskSite, address: Address): Promise<DiskFiles> {
-  const owner = site.ownerOf(address);
+async function listDisk(access: DiskAccess, address: Address): Promise<DiskFiles> {
+  const owner = access.ownerOf(address);
   if (owner === undefined) throw new DiskUnknownError('its data folder is not known');
-  const disk = await hostDisk(site, owner);
+  const disk = await hostDisk(access, owner);
   if (disk.kind === 'unknown') throw new DiskUnknownError(disk.reason);
   return disk;
 }
 
-function runningMember(site: DiskSite, address: Address, say: BackupJob['say']): RunningMember {
+function runningMember(access: DiskAccess, address: Address, say: BackupJob['say']): RunningMember {
   return {
-    list: () => listDisk(site, address),
-    commit: () => committedZxid(site, address),
-    wait: () => pause(1000, site.signal),
+    list: () => listDisk(access, address),
+    commit: () => committedZxid(access, address),
+    wait: () => pause(1000, access.signal),
     say,
   };
 }

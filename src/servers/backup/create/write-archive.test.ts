@@ -18,7 +18,7 @@ import {
   snapshotWith,
   withDigest,
 } from '../../../../test/support/zookeeper/tree-files.js';
-import { broughtDisk } from '../open/local-backup.js';
+import { openLocalBackup } from '../open/local-backup.js';
 import { logHeader } from '../../storage/formats/log-format.js';
 import { chooseParts } from './choose-file-parts.js';
 import type { WriteBytes } from './tar-writer.js';
@@ -76,7 +76,7 @@ async function backUp({ files, atCommit, atWait, atCopy, commits, output }: Scen
   const answers = [...(commits ?? [zxid(1, 0x50), zxid(1, 0x60)])];
   const parts = await chooseParts({
     list: async () => {
-      const disk = await broughtDisk(folder, new AbortController().signal);
+      const disk = await openLocalBackup(folder, new AbortController().signal);
       if (disk.kind === 'unknown') throw new Error(disk.reason);
       return disk;
     },

@@ -14,7 +14,7 @@ import { scanSnapshot } from '../../storage/formats/snapshot-format.js';
 import { readingProgress } from '../../storage/disk/read-disk.js';
 import type { ChosenPart, ChosenParts } from './choose-file-parts.js';
 import { type BackupManifest, manifestName } from './manifest.js';
-import { PassingCount, type ZnodeCount } from './count-znodes.js';
+import { ZnodeCounter, type ZnodeCount } from './count-znodes.js';
 import { type BeginEntry, type WriteBytes, writeTar } from './tar-writer.js';
 
 type ArchivedFile = BackupManifest['files'][number];
@@ -37,7 +37,7 @@ export function writeArchive(
   return writeTar(output, async (beginEntry) => {
     const files: ArchivedFile[] = [];
     const absent: string[] = [];
-    const [counting, copied] = [new PassingCount({ needed, older }), new Set<DiskFile>()];
+    const [counting, copied] = [new ZnodeCounter({ needed, older }), new Set<DiskFile>()];
     for (const part of [...needed, ...older]) {
       const copy = await copyPart(disk, part, beginEntry, counting, onBytes);
       if (copy.kind === 'copied') {
@@ -71,7 +71,7 @@ async function copyPart(
   { open }: DiskFiles,
   part: ChosenPart,
   beginEntry: BeginEntry,
-  counting: PassingCount,
+  counting: ZnodeCounter,
   onBytes: (bytes: number) => void,
 ): Promise<PartCopy> {
   const { file, from, to } = part;
@@ -106,7 +106,7 @@ async function copyPart(
 async function isAsChosen(
   part: ChosenPart,
   chunks: AsyncIterable<Buffer>,
-  counting: PassingCount,
+  counting: ZnodeCounter,
 ): Promise<boolean> {
   const { file, from, scan } = part;
   return scan.kind === 'log'

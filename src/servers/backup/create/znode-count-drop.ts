@@ -8,10 +8,10 @@ import { timeWords } from '../../../planner/recovery/recovery-wording.js';
 import { type DiskFile, zxidText } from '../../storage/disk/disk-files.js';
 import {
   digestIn,
-  markIn,
+  timedZxidIn,
   sessionIn,
   transactionHeaderBytes,
-  type TransactionMark,
+  type TimedZxid,
   transactionType,
 } from '../../storage/formats/log-format.js';
 import { snapshotEnd } from '../../storage/formats/snapshot-format.js';
@@ -30,7 +30,7 @@ export const znodeFallSchema = z.object({
 export type ZnodeFall = Readonly<z.infer<typeof znodeFallSchema>>;
 
 /** `the number of znodes fell from 606 to 5, by deletions from transaction 0x10000025d (2026-12-27 03:12:45 UTC) on`. */
-export function fallWords({ from, to, before, at }: ZnodeFall): string {
+export function formatZnodeDrop({ from, to, before, at }: ZnodeFall): string {
   return `the number of znodes fell from ${from} to ${to}, by deletions from transaction ${before} (${timeWords(at)}) on`;
 }
 
@@ -43,7 +43,7 @@ const hiddenMs = 5000;
 
 /** Deletions without a long pause. The levels are numbers of znodes, counted from any fixed one. */
 interface Descent {
-  readonly first: TransactionMark;
+  readonly first: TimedZxid;
   readonly lastAt: number;
   readonly from: number;
   readonly low: number;
@@ -86,7 +86,7 @@ class Course {
 }
 
 /** Transactions of one log, each with the next zxid. */
-interface Stretch {
+interface LogSegment {
   readonly first: bigint;
   last: bigint;
   readonly course: Course;
@@ -105,7 +105,7 @@ function firstCutAfter({ file, tail }: HistorySnapshot): bigint {
 }
 
 export class ZnodeHistory {
-  readonly #stretches: Stretch[] = [];
+  readonly #segments: LogSegment[] = [];
   readonly #cuts: ReadonlyMap<DiskFile, bigint>;
 
   constructor(snapshots: readonly HistorySnapshot[]) {
@@ -117,20 +117,20 @@ export class ZnodeHistory {
     const cuts = new Set(this.#cuts.values());
     const ephemerals = new Ephemerals();
     /** For each session, the first of its deletions in a row. */
-    const deleting = new Map<bigint, TransactionMark>();
-    let stretch: Stretch | undefined;
+    const deleting = new Map<bigint, TimedZxid>();
+    let segment: LogSegment | undefined;
     return (content) => {
-      const mark = markIn(content);
+      const mark = timedZxidIn(content);
       const { zxid } = mark;
       // A server can log transactions twice.
-      if (stretch !== undefined && zxid <= stretch.last) return;
-      if (stretch?.last !== zxid - 1n || cuts.has(zxid)) {
-        stretch = { first: zxid, last: zxid, course: new Course() };
-        this.#stretches.push(stretch);
+      if (segment !== undefined && zxid <= segment.last) return;
+      if (segment?.last !== zxid - 1n || cuts.has(zxid)) {
+        segment = { first: zxid, last: zxid, course: new Course() };
+        this.#segments.push(segment);
         deleting.clear();
       }
-      stretch.last = zxid;
-      const { course } = stretch;
+      segment.last = zxid;
+      const { course } = segment;
       const [from, level] = [course.level, course.level + ephemerals.changeBy(content)];
       const [session, isEnd] = [
         sessionIn(content),
@@ -149,12 +149,12 @@ export class ZnodeHistory {
 
   /** `znodes`: their number after the last record. Only the time to which `recover --before` can go back counts. */
   fallTo(znodes: number, isInArchive: (snapshot: DiskFile) => boolean = () => true): ZnodeFall | null {
-    const stretches = this.#stretches.toSorted((a, b) => Number(a.first - b.first));
-    const start = historyStart(stretches, [...this.#cuts.keys()].filter(isInArchive));
+    const segments = this.#segments.toSorted((a, b) => Number(a.first - b.first));
+    const start = historyStart(segments, [...this.#cuts.keys()].filter(isInArchive));
     if (start === null) return null;
     const since = start === 'empty-tree' ? 0n : (this.#cuts.get(start) ?? 0n);
     const whole = new Course();
-    for (const { first, course } of stretches) if (first >= since) whole.append(course);
+    for (const { first, course } of segments) if (first >= since) whole.append(course);
     const { descents, level } = whole;
     const lasting = descents.map(({ from, deleted }, index) =>
       Math.min(deleted, from - (descents[index + 1]?.from ?? level)),

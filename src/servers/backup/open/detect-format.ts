@@ -20,7 +20,7 @@ type FileForm = (typeof magics)[number][0] | 'empty' | 'unknown';
 
 const headBytes = 512;
 
-export function formOf(bytes: Buffer): FileForm {
+export function detectFormat(bytes: Buffer): FileForm {
   const head = bytes.toString('latin1', 0, headBytes);
   return (
     magics.find(([, at, magic]) => head.startsWith(magic, at))?.[0] ?? (head === '' ? 'empty' : 'unknown')
@@ -28,7 +28,7 @@ export function formOf(bytes: Buffer): FileForm {
 }
 
 /** The form of a stream, and all its bytes. A pipe can be read only once. */
-export async function withForm(
+export async function withFormat(
   chunks: AsyncIterable<Buffer>,
 ): Promise<{ readonly form: FileForm; readonly chunks: AsyncIterable<Buffer> }> {
   const window = new ByteWindow(chunks);
@@ -40,5 +40,5 @@ export async function withForm(
       await window.close();
     }
   }
-  return { form: formOf(window.bytes), chunks: all() };
+  return { form: detectFormat(window.bytes), chunks: all() };
 }

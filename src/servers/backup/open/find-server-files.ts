@@ -6,15 +6,15 @@ import { constants, gunzipSync } from 'node:zlib';
 import { formatList } from '../../../model/wording.js';
 import { parseFileName, type DiskFile } from '../../storage/disk/disk-files.js';
 import { scanSnapshot, recordedZxid } from '../../storage/formats/snapshot-format.js';
-import { type BroughtFile, BroughtError } from './local-file.js';
-import { formOf } from './detect-format.js';
+import { type LocalFile, LocalBackupError } from './local-file.js';
+import { detectFormat } from './detect-format.js';
 
-/** The files in the one folder with snapshots, and in the one with logs. Throws {@link BroughtError}. */
-export async function serverFiles(all: readonly BroughtFile[]): Promise<readonly BroughtFile[]> {
+/** The files in the one folder with snapshots, and in the one with logs. Throws {@link LocalBackupError}. */
+export async function serverFiles(all: readonly LocalFile[]): Promise<readonly LocalFile[]> {
   // A `dataDir` also has the backups of runs, and often a copy such as version-2.old.
   const data = [
-    ({ path }: BroughtFile) => !/(?:^|\/)succession-backup\//.test(path),
-    ({ path }: BroughtFile) => basename(dirname(path)) === 'version-2',
+    ({ path }: LocalFile) => !/(?:^|\/)succession-backup\//.test(path),
+    ({ path }: LocalFile) => basename(dirname(path)) === 'version-2',
   ].reduce(
     (files, isPreferred) => (files.some(isPreferred) ? files.filter(isPreferred) : files),
     all.filter((file) => kindOf(file) !== undefined),
@@ -25,7 +25,7 @@ export async function serverFiles(all: readonly BroughtFile[]): Promise<readonly
   const [ofSnapshots, ofLogs] = [foldersWith('snapshot'), foldersWith('log')];
   const folders = [...new Set([...ofSnapshots, ...ofLogs])].toSorted();
   if (ofSnapshots.length > 1 || ofLogs.length > 1)
-    throw new BroughtError(
+    throw new LocalBackupError(
       `has the files of several servers or backups, in ${someNames(folders)}`,
       'put those of one server into a folder, and name that with `succession recover --from-folder PATH`',
       'not-judged',
@@ -35,7 +35,7 @@ export async function serverFiles(all: readonly BroughtFile[]): Promise<readonly
   return ofSnapshots.length > 0 ? own : [...own, ...(await renamedSnapshot(all, ofLogs.length > 0))];
 }
 
-function kindOf({ path }: BroughtFile): DiskFile['kind'] | undefined {
+function kindOf({ path }: LocalFile): DiskFile['kind'] | undefined {
   return parseFileName(basename(path))?.kind;
 }
 
@@ -47,11 +47,8 @@ const giveName =
   'name it snapshot.ZXID, with the zxid in hexadecimal and without 0x. The admin server sends that zxid in the header last_zxid';
 
 /** A snapshot under a name such as `zk-backup.snap`, with the name that a server needs. Empty if there is none. */
-async function renamedSnapshot(
-  all: readonly BroughtFile[],
-  hasLogs: boolean,
-): Promise<readonly BroughtFile[]> {
-  const found: (BroughtFile & { readonly ending: string })[] = [];
+async function renamedSnapshot(all: readonly LocalFile[], hasLogs: boolean): Promise<readonly LocalFile[]> {
+  const found: (LocalFile & { readonly ending: string })[] = [];
   for (const file of all.filter(
     ({ path }) => !path.includes('succession-backup/') && !path.endsWith('.tmp'),
   )) {
@@ -61,7 +58,7 @@ async function renamedSnapshot(
   const [file] = found;
   if (file === undefined) return [];
   if (found.length > 1)
-    throw new BroughtError(
+    throw new LocalBackupError(
       `has several snapshots: ${someNames(found.map(({ path }) => path))}`,
       'name one of them with `succession recover --from-file FILE`',
       'not-judged',
@@ -69,30 +66,32 @@ async function renamedSnapshot(
   const { path, ending } = file;
   // Its content tells only when it ended. A server must repeat the logs from where it began.
   if (hasLogs)
-    throw new BroughtError(
+    throw new LocalBackupError(
       `has the snapshot ${path}, but only its former name tells which transactions of the logs follow it`,
       giveName,
     );
   const scan = await scanSnapshot(ending, file.read(0, file.size));
   if (scan.kind !== 'snapshot')
-    throw new BroughtError(
+    throw new LocalBackupError(
       `has the snapshot ${path}, which ${scan.kind === 'corrupt' ? 'has a wrong checksum' : 'is cut off'}`,
       'use another backup',
     );
   const zxid = recordedZxid(scan.tail);
   if (zxid === null)
-    throw new BroughtError(`has the snapshot ${path}, whose content does not tell its zxid`, giveName);
+    throw new LocalBackupError(`has the snapshot ${path}, whose content does not tell its zxid`, giveName);
   return [{ ...file, path: join(dirname(path), `snapshot.${zxid.toString(16)}${ending}`) }];
 }
 
 /** The ending that names the compression of this snapshot. Null: it is none. */
-async function snapshotEnding({ read, size }: BroughtFile): Promise<string | null> {
+async function snapshotEnding({ read, size }: LocalFile): Promise<string | null> {
   const head = await buffer(read(0, Math.min(size, 1024)));
-  const form = formOf(head);
+  const form = detectFormat(head);
   if (form === 'snapshot') return '';
   if (form === 'snappy') return '.snappy';
   try {
-    return formOf(gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH })) === 'snapshot' ? '.gz' : null;
+    return detectFormat(gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH })) === 'snapshot'
+      ? '.gz'
+      : null;
   } catch {
     return null;
   }

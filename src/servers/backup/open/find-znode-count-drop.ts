@@ -13,7 +13,7 @@ import {
   sizeOf,
 } from '../../storage/disk/disk-files.js';
 import { ByteWindow } from '../../storage/formats/byte-window.js';
-import { forEachRecord, markIn } from '../../storage/formats/log-format.js';
+import { forEachRecord, timedZxidIn } from '../../storage/formats/log-format.js';
 import { scanSnapshot, snapshotTailBytes } from '../../storage/formats/snapshot-format.js';
 import {
   countingOpen,
@@ -27,7 +27,7 @@ import {
 const maxBytes = 1024 ** 3;
 
 /** The history up to the last transaction of `content`. Never throws because of a file. */
-export async function readZnodeHistory(
+export async function findZnodeCountDrop(
   disk: DiskFiles,
   content: DiskContent,
   say: ReadingOptions['say'],
@@ -50,7 +50,7 @@ export async function readZnodeHistory(
       const [window, add] = [new ByteWindow(open(log, 'all')), history.nextLog()];
       try {
         await forEachRecord(window, (record) => {
-          if (markIn(record).zxid <= last) add(record);
+          if (timedZxidIn(record).zxid <= last) add(record);
         });
       } finally {
         await window.close();

@@ -3,13 +3,13 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path/posix';
 import { parseFileName } from '../../storage/disk/disk-files.js';
-import { type BroughtFile, BroughtError, maxBroughtFiles, localFile } from './local-file.js';
+import { type LocalFile, LocalBackupError, maxLocalFiles, localFile } from './local-file.js';
 
 /** As deep as `zk1/var/lib/dcos/exhibitor/zookeeper/transactions/version-2`. */
 const maxDepth = 8;
 
-/** Follows links. Throws {@link BroughtError}, and the errors of the file system. */
-export async function folderFiles(root: string): Promise<readonly BroughtFile[]> {
+/** Follows links. Throws {@link LocalBackupError}, and the errors of the file system. */
+export async function folderFiles(root: string): Promise<readonly LocalFile[]> {
   const near = await filesBelow(root, (folder) => folder === 'version-2');
   // A folder that is complete in itself is meant, whatever else lies below it.
   const isComplete = ['version-2', '.'].some((folder) => {
@@ -26,8 +26,8 @@ export async function folderFiles(root: string): Promise<readonly BroughtFile[]>
 async function filesBelow(
   root: string,
   isEntered: (folder: string) => boolean,
-): Promise<readonly BroughtFile[]> {
-  const files: BroughtFile[] = [];
+): Promise<readonly LocalFile[]> {
+  const files: LocalFile[] = [];
   const top = await stat(root);
   // By their device and inode. The loop also visits the folders that it adds.
   const folders = new Map([[`${top.dev}:${top.ino}`, '.']]);
@@ -41,9 +41,9 @@ async function filesBelow(
       const identity = `${stats?.dev}:${stats?.ino}`;
       if (stats?.isFile()) files.push(localFile(join(root, path), path, stats));
       if (stats?.isDirectory() && isEntered(path) && !folders.has(identity)) folders.set(identity, path);
-      if (files.length + folders.size > maxBroughtFiles)
-        throw new BroughtError(
-          `has more than ${maxBroughtFiles} files`,
+      if (files.length + folders.size > maxLocalFiles)
+        throw new LocalBackupError(
+          `has more than ${maxLocalFiles} files`,
           'name the folder that has version-2',
           'not-judged',
         );

@@ -17,7 +17,7 @@ import {
   without,
 } from '../../../../test/support/zookeeper/recorded-histories.js';
 import { manifestName } from '../create/manifest.js';
-import { broughtDisk } from './local-backup.js';
+import { openLocalBackup } from './local-backup.js';
 
 const below = (folder: string, files: Files): Files =>
   Object.fromEntries(Object.entries(files).map(([name, bytes]) => [`${folder}/${name}`, bytes]));
@@ -63,7 +63,7 @@ function folderOf(files: Files): string {
 /** The snapshots and logs that were taken, with their content, or the kind of the refusal. */
 async function taken(from: string | Buffer) {
   const source = typeof from === 'string' ? from : { name: 'a pipe', chunks: Readable.from([from]) };
-  const disk = await broughtDisk(source, new AbortController().signal);
+  const disk = await openLocalBackup(source, new AbortController().signal);
   if (disk.kind === 'unknown') return disk.fault;
   const files = disk.listing.files.map(async (file) => [
     file.name,

@@ -21,13 +21,13 @@ import {
   readingProgress,
   type DiskUnknown,
 } from '../../storage/disk/read-disk.js';
-import { localFile, type BroughtFile, BroughtError } from './local-file.js';
+import { localFile, type LocalFile, LocalBackupError } from './local-file.js';
 import { checkedManifest } from './check-manifest.js';
 import { folderFiles } from './folder-files.js';
 import { ScratchFile } from './scratch-file.js';
 import { serverFiles } from './find-server-files.js';
 
-export interface BroughtDisk extends DiskFiles {
+export interface LocalBackup extends DiskFiles {
   readonly kind: 'listed';
   readonly form: 'folder' | 'file';
   /** Null: `succession backup` has not made it. Otherwise all files have its checksums. */
@@ -35,32 +35,32 @@ export interface BroughtDisk extends DiskFiles {
 }
 
 /** `reason` is a whole clause, with the name of the files. */
-export type BroughtUnknown = DiskUnknown & Pick<BroughtError, 'remedy' | 'fault'>;
+export type UnreadableBackup = DiskUnknown & Pick<LocalBackupError, 'remedy' | 'fault'>;
 
 /** The bytes of an archive that is no file, such as the standard input. */
-export interface BroughtStream {
+export interface BackupStream {
   readonly name: string;
   readonly chunks: AsyncIterable<Uint8Array>;
 }
 
 /** An archive stays unpacked until its operation ends, so a recovery copies the bytes that it has judged. */
 class UnpackedFile extends ScratchFile {
-  disk: Promise<BroughtDisk> | null = null;
+  disk: Promise<LocalBackup> | null = null;
 }
 
 /** `from`: a path, or a stream. Never throws because of a file. */
-export async function broughtDisk(
-  from: string | BroughtStream,
+export async function openLocalBackup(
+  from: string | BackupStream,
   signal: AbortSignal,
   say?: ReadingOptions['say'],
-): Promise<BroughtDisk | BroughtUnknown> {
+): Promise<LocalBackup | UnreadableBackup> {
   const name = typeof from === 'string' ? from : from.name;
   const unpacked = sharedByOperation(UnpackedFile, `archive ${name}`, () => new UnpackedFile());
   const unpack = async (
     chunks: AsyncIterable<Uint8Array>,
     size: number,
     changedAt: number,
-  ): Promise<BroughtDisk> => {
+  ): Promise<LocalBackup> => {
     // Other commands do not load the code for tar.
     const { unpackFile } = await import('./unpack-file.js');
     const bytes = untilStopped(chunks, signal, readingProgress(`${name}: unpacked`, size, say));
@@ -76,7 +76,7 @@ export async function broughtDisk(
     const stats = await stat(from);
     if (stats.isDirectory()) return await diskOf(name, 'folder', await folderFiles(from), signal);
     if (!stats.isFile())
-      throw new BroughtError(
+      throw new LocalBackupError(
         'is no file and no folder',
         'save it as a file: a resumed recovery reads it again',
         'not-judged',
@@ -85,15 +85,15 @@ export async function broughtDisk(
     unpacked.disk = unpack(read(0, size), size, changedAt);
     return await unpacked.disk;
   } catch (error) {
-    const { message, remedy, fault } = broughtErrorOf(error);
+    const { message, remedy, fault } = localBackupErrorOf(error);
     return { kind: 'unknown', reason: `${name} ${message}`, remedy, fault };
   }
 }
 
-function broughtErrorOf(error: unknown): BroughtError {
-  if (error instanceof BroughtError) return error;
+function localBackupErrorOf(error: unknown): LocalBackupError {
+  if (error instanceof LocalBackupError) return error;
   const reason = error instanceof Error && 'syscall' in error ? error.message : unknownBecause(error).reason;
-  return new BroughtError(
+  return new LocalBackupError(
     `can't be read: ${reason}`,
     'check the path, and your permission to read it',
     'not-judged',
@@ -102,10 +102,10 @@ function broughtErrorOf(error: unknown): BroughtError {
 
 async function diskOf(
   name: string,
-  form: BroughtDisk['form'],
-  all: readonly BroughtFile[],
+  form: LocalBackup['form'],
+  all: readonly LocalFile[],
   signal: AbortSignal,
-): Promise<BroughtDisk> {
+): Promise<LocalBackup> {
   const own = await serverFiles(all);
   const manifest = await checkedManifest(all, own);
   const byName = new Map(own.map((file) => [basename(file.path), file]));
@@ -132,9 +132,9 @@ async function diskOf(
     listedAt: form === 'file' ? Infinity : Date.now(),
   } as const;
   const open: DiskFiles['open'] = (file, range) => {
-    const [brought, { from, to }] = [byName.get(file.name), rangeWithin(range, file.size)];
-    invariant(brought !== undefined, `${name} has ${file.name}`);
-    return untilStopped(brought.read(from, to), signal);
+    const [local, { from, to }] = [byName.get(file.name), rangeWithin(range, file.size)];
+    invariant(local !== undefined, `${name} has ${file.name}`);
+    return untilStopped(local.read(from, to), signal);
   };
   return { kind: 'listed', form, manifest, name, listing, open, scanInPlace: null };
 }

@@ -3,19 +3,19 @@
 import { createReadStream, type Stats } from 'node:fs';
 import type { DiskFile } from '../../storage/disk/disk-files.js';
 
-export interface BroughtFile extends Pick<DiskFile, 'size' | 'bytes' | 'changedAt' | 'identity'> {
+export interface LocalFile extends Pick<DiskFile, 'size' | 'bytes' | 'changedAt' | 'identity'> {
   /** Within the folder or the archive, such as `data/version-2/snapshot.0`. */
   readonly path: string;
   readonly read: (from: number, to: number) => AsyncIterable<Buffer>;
 }
 
 /** The files can't be used. The message is a clause that follows their name: `has no …`, `is cut off`. */
-export class BroughtError extends Error {
+export class LocalBackupError extends Error {
   readonly remedy: string;
   /** `not-judged`: the files can be good. */
   readonly fault: 'bad-files' | 'not-judged';
 
-  constructor(clause: string, remedy: string, fault: BroughtError['fault'] = 'bad-files') {
+  constructor(clause: string, remedy: string, fault: LocalBackupError['fault'] = 'bad-files') {
     super(clause);
     this.remedy = remedy;
     this.fault = fault;
@@ -24,14 +24,14 @@ export class BroughtError extends Error {
 
 export const chunkBytes: number = 1024 ** 2;
 /** A server without autopurge has some thousand files. */
-export const maxBroughtFiles = 100_000;
+export const maxLocalFiles = 100_000;
 
 /** The file at `place` on this machine. */
 export function localFile(
   place: string,
   path: string,
   { size, blocks, mtimeMs, dev, ino }: Stats,
-): BroughtFile {
+): LocalFile {
   return {
     path,
     size,

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { invariant } from '../../../model/invariant.js';
 import { dataSizeWords } from '../../../planner/recovery/recovery-wording.js';
-import { type BroughtFile, BroughtError, chunkBytes } from './local-file.js';
+import { type LocalFile, LocalBackupError, chunkBytes } from './local-file.js';
 
 /** Other programs need the file system too. */
 const usableShare = 0.9;
@@ -22,12 +22,12 @@ export class ScratchFile {
   #usedBytes = 0;
   #end = 0;
 
-  /** Stores one file. `claimedBytes`: its size, if the archive tells it. Throws {@link BroughtError}. */
+  /** Stores one file. `claimedBytes`: its size, if the archive tells it. Throws {@link LocalBackupError}. */
   async add(
-    about: Pick<BroughtFile, 'path' | 'changedAt'>,
+    about: Pick<LocalFile, 'path' | 'changedAt'>,
     chunks: AsyncIterable<Buffer>,
     claimedBytes = 0,
-  ): Promise<BroughtFile> {
+  ): Promise<LocalFile> {
     const handle = (this.#handle ??= await this.#create().catch(unwritable));
     const [start, usedBefore] = [this.#end, this.#usedBytes];
     this.#requireRoom(usedBefore + claimedBytes);
@@ -75,10 +75,10 @@ export class ScratchFile {
   #requireRoom(bytes: number): void {
     if (bytes <= usableShare * this.#freeBytes) return;
     const clause = `has at least ${dataSizeWords(bytes)} of content, which is too much for the free space of ${dataSizeWords(this.#freeBytes)} in ${tmpdir()}`;
-    throw new BroughtError(clause, otherFolder, 'not-judged');
+    throw new LocalBackupError(clause, otherFolder, 'not-judged');
   }
 }
 
 function unwritable(error: Error): never {
-  throw new BroughtError(`can't be unpacked in ${tmpdir()}: ${error.message}`, otherFolder, 'not-judged');
+  throw new LocalBackupError(`can't be unpacked in ${tmpdir()}: ${error.message}`, otherFolder, 'not-judged');
 }

@@ -7,22 +7,22 @@ import { extract, type Header } from 'tar-stream';
 import { invariant } from '../../../model/invariant.js';
 import { parseFileName } from '../../storage/disk/disk-files.js';
 import { zlibCode } from '../../storage/formats/snapshot-format.js';
-import { chunkBytes, type BroughtFile, BroughtError, maxBroughtFiles } from './local-file.js';
-import { withForm } from './detect-format.js';
+import { chunkBytes, type LocalFile, LocalBackupError, maxLocalFiles } from './local-file.js';
+import { withFormat } from './detect-format.js';
 import { ScratchFile } from './scratch-file.js';
 
 const unpackByHand =
   'unpack it into an empty folder, and name that with `succession recover --from-folder PATH`';
 const otherCopy = 'copy the file again, or use another backup';
 
-/** `about`: the file itself. Throws {@link BroughtError}, and the errors of `bytes`. */
+/** `about`: the file itself. Throws {@link LocalBackupError}, and the errors of `bytes`. */
 export async function unpackFile(
-  about: Pick<BroughtFile, 'path' | 'changedAt'>,
+  about: Pick<LocalFile, 'path' | 'changedAt'>,
   bytes: AsyncIterable<Buffer>,
   scratch: ScratchFile,
-): Promise<readonly BroughtFile[]> {
-  const outer = await withForm(bytes);
-  const { form, chunks } = outer.form === 'gzip' ? await withForm(gunzipped(outer.chunks)) : outer;
+): Promise<readonly LocalFile[]> {
+  const outer = await withFormat(bytes);
+  const { form, chunks } = outer.form === 'gzip' ? await withFormat(gunzipped(outer.chunks)) : outer;
   switch (form) {
     case 'tar':
       return unpackTar(chunks, scratch);
@@ -31,21 +31,21 @@ export async function unpackFile(
     case 'log':
       return [await scratch.add({ ...about, path: basename(about.path, '.gz') }, chunks)];
     case 'empty':
-      throw new BroughtError('is empty', otherCopy);
+      throw new LocalBackupError('is empty', otherCopy);
     case 'age':
-      throw new BroughtError('is encrypted with age', 'decrypt it first', 'not-judged');
+      throw new LocalBackupError('is encrypted with age', 'decrypt it first', 'not-judged');
     case 'gzip':
     case 'zip':
     case 'bzip2':
     case 'xz':
     case 'zstd':
-      throw new BroughtError(
+      throw new LocalBackupError(
         `is packed with ${form}${outer.form === 'gzip' ? ', and then with gzip' : ''}`,
         unpackByHand,
         'not-judged',
       );
     case 'unknown':
-      throw new BroughtError(
+      throw new LocalBackupError(
         'is neither a tar archive nor a snapshot',
         'check its name. If it is encrypted, decrypt it first',
       );
@@ -60,7 +60,7 @@ async function* gunzipped(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer>
   } catch (error) {
     const code = zlibCode(error);
     if (code === null) throw error;
-    throw new BroughtError(
+    throw new LocalBackupError(
       code === 'Z_BUF_ERROR' ? 'is cut off' : 'is damaged: gzip can’t unpack it',
       otherCopy,
     );
@@ -69,10 +69,7 @@ async function* gunzipped(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer>
 
 const blockBytes = 512;
 
-async function unpackTar(
-  chunks: AsyncIterable<Buffer>,
-  scratch: ScratchFile,
-): Promise<readonly BroughtFile[]> {
+async function unpackTar(chunks: AsyncIterable<Buffer>, scratch: ScratchFile): Promise<readonly LocalFile[]> {
   const entries = extract();
   const source = Readable.from(chunks, { objectMode: false });
   let [readBytes, contentEnd] = [0, 0];
@@ -84,24 +81,25 @@ async function unpackTar(
     .on('error', (error) => entries.destroy(error))
     .on('end', () => entries.end(undefined));
   entries.on('drain', () => source.resume());
-  const files = new Map<string, BroughtFile>();
+  const files = new Map<string, LocalFile>();
   try {
     for await (const entry of entries) {
       contentEnd = entry.offset + blockBytes * (1 + Math.ceil(entry.header.size / blockBytes));
       const file = await fileOf(entry.header, buffersOf(entry), files, scratch);
       if (file !== null) files.set(file.path, file);
-      if (files.size > maxBroughtFiles)
-        throw new BroughtError(`has more than ${maxBroughtFiles} files`, unpackByHand, 'not-judged');
+      if (files.size > maxLocalFiles)
+        throw new LocalBackupError(`has more than ${maxLocalFiles} files`, unpackByHand, 'not-judged');
       entry.resume();
     }
   } catch (error) {
-    if (error instanceof BroughtError || error === source.errored || !(error instanceof Error)) throw error;
-    throw new BroughtError(`is cut off or damaged: ${error.message}`, otherCopy);
+    if (error instanceof LocalBackupError || error === source.errored || !(error instanceof Error))
+      throw error;
+    throw new LocalBackupError(`is cut off or damaged: ${error.message}`, otherCopy);
   } finally {
     source.destroy();
   }
   // Without the empty blocks at its end, an archive can lack whole files.
-  if (readBytes <= contentEnd) throw new BroughtError('is cut off', otherCopy);
+  if (readBytes <= contentEnd) throw new LocalBackupError('is cut off', otherCopy);
   return [...files.values()];
 }
 
@@ -116,24 +114,27 @@ async function* buffersOf(chunks: AsyncIterable<unknown>): AsyncGenerator<Buffer
 async function fileOf(
   { name, type, size, mtime, linkname, pax }: Header,
   content: AsyncIterable<Buffer>,
-  earlier: ReadonlyMap<string, BroughtFile>,
+  earlier: ReadonlyMap<string, LocalFile>,
   scratch: ScratchFile,
-): Promise<BroughtFile | null> {
+): Promise<LocalFile | null> {
   const path = normalize(name);
   if (name.startsWith('/') || name.split('/').includes('..'))
-    throw new BroughtError(`has a path that leaves its folder: ${name}`, `if you trust it, ${unpackByHand}`);
+    throw new LocalBackupError(
+      `has a path that leaves its folder: ${name}`,
+      `if you trust it, ${unpackByHand}`,
+    );
   // tar-stream knows no type for the sparse files of GNU tar, and takes those of a pax archive for plain ones.
   if (!type || Object.keys(pax ?? {}).some((key) => key.startsWith('GNU.sparse.')))
-    throw new BroughtError(`has ${name} as a sparse or special file`, unpackByHand, 'not-judged');
+    throw new LocalBackupError(`has ${name} as a sparse or special file`, unpackByHand, 'not-judged');
   if (type === 'file' || type === 'contiguous-file') {
     if (earlier.has(path))
-      throw new BroughtError(`has ${path} twice`, 'use an archive with the files of one server');
+      throw new LocalBackupError(`has ${path} twice`, 'use an archive with the files of one server');
     return scratch.add({ path, changedAt: Math.max(0, mtime.getTime() || 0) }, content, size);
   }
   const linked = type === 'link' && linkname ? earlier.get(normalize(linkname)) : undefined;
   if (linked !== undefined) return { ...linked, path };
   if (type !== 'directory' && (parseFileName(basename(path)) !== null || basename(path) === 'version-2'))
-    throw new BroughtError(
+    throw new LocalBackupError(
       `has only a link for ${path}, and not its content`,
       'use an archive that `tar --dereference` has made',
     );

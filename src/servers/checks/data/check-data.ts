@@ -15,21 +15,21 @@ import {
 } from '../../../engine/contract/verdict.js';
 import { compareVersions } from '../../../model/change/upgrade.js';
 import type { Damage } from '../../../planner/recovery/recovery.js';
-import type { HostReach } from '../../host/run-script.js';
-import { type DiskContent, strayWords, strayRemedy } from '../../storage/disk/disk-content.js';
+import type { HostClient } from '../../host/run-script.js';
+import { type DiskContent, formatStrayFile, strayRemedy } from '../../storage/disk/disk-content.js';
 import { newestFirst } from '../../storage/disk/disk-files.js';
 import { hostDisk, type HostDisk } from '../../storage/disk/host-disk.js';
 import { readDisk } from '../../storage/disk/read-disk.js';
-import type { RecentReadings } from '../../storage/disk/scan-cache.js';
+import type { ScanCache } from '../../storage/disk/scan-cache.js';
 import { diskErrorFinding } from './data-folders.js';
 import { largeTransactionFindings } from './large-transactions.js';
 import { type CheckedMember, rebuildRemedy, hasProcess } from '../../member/read-server.js';
-import { ignoresSuffixSince, suffixedLogs } from '../../storage/disk/misnamed-logs.js';
+import { ignoresSuffixSince, misnamedLogs } from '../../storage/disk/misnamed-logs.js';
 import { formatList } from '../../../model/wording.js';
 
 /** `version`: that of the member. For one that does not serve, that of another member, or null. Read-only. */
 export async function dataVerdict(
-  hosts: HostReach & { readonly readings?: RecentReadings | undefined },
+  hosts: HostClient & { readonly readings?: ScanCache | undefined },
   member: CheckedMember,
   { depth, say }: Pick<ExamRequest, 'depth' | 'say'>,
   version: string | null,
@@ -70,7 +70,7 @@ function suffixFindings(
   version: string | null,
 ): readonly MemberFinding[] {
   const snapshot = needed.find(({ file }) => file.kind === 'snapshot');
-  const paths = suffixedLogs(disk, snapshot?.file.zxid ?? 0n, version);
+  const paths = misnamedLogs(disk, snapshot?.file.zxid ?? 0n, version);
   if (paths.length === 0) return [];
   const seen = `from ZooKeeper ${ignoresSuffixSince}, a start takes ${formatList(paths)} for a transaction log, and can fail or miss transactions`;
   const remedy = `if that is a copy, move it out of version-2. Otherwise ${strayRemedy}`;
@@ -91,7 +91,7 @@ function damageFindings(
     memberFinding('damaged-data', address, `in ${folders}, ${seen}`, rebuildRemedy(address)),
   ];
   if (isStopped && laterStrays.length > 0)
-    return [memberFinding('damaged-data', address, strayWords(laterStrays), strayRemedy)];
+    return [memberFinding('damaged-data', address, formatStrayFile(laterStrays), strayRemedy)];
   // A running server writes its snapshots and logs during the reading, so their ends need not fit each other.
   const certain: readonly Damage['kind'][] = isStopped ? ['gap', 'short'] : ['gap'];
   if (damage !== null && certain.includes(damage.kind)) return defect(damage.reason);

@@ -7,14 +7,14 @@ import { parseServerAnswer } from '../../../clients/zookeeper/four-letter-answer
 import { sendFourLetterWord } from '../../../clients/zookeeper/four-letter.js';
 import type { Address } from '../../../model/ensemble.js';
 import { withLimit } from '../../../time/limit.js';
-import type { HistoryPorts } from './other-history.js';
-import type { DataPorts } from './same-data.js';
+import type { HistoryQueries } from './other-history.js';
+import type { DataQueries } from './same-data.js';
 
-export function dataPortsOf({
+export function dataQueriesOf({
   reach,
   signal: stop,
   observeService,
-}: Pick<HistoryPorts, 'reach' | 'signal' | 'observeService'>): DataPorts {
+}: Pick<HistoryQueries, 'reach' | 'signal' | 'observeService'>): DataQueries {
   const inSession = <Result>(
     address: Address,
     work: (connection: Connection) => Promise<Result>,

@@ -3,7 +3,7 @@
 import type { CheckCode } from '../../../engine/contract/check-codes.js';
 import type { MemberFinding } from '../../../engine/contract/member-checks.js';
 import { bytesWords } from '../../../model/wording.js';
-import { lackingSpace, lackWords, logBlockBytes } from '../../host/free-space.js';
+import { lackingSpace, formatLackOfSpace, logBlockBytes } from '../../host/free-space.js';
 import { type CheckedMember, foundOn } from '../../member/read-server.js';
 
 /** A disk is low below this share of its size, unless it still has room for many snapshots. */
@@ -25,7 +25,8 @@ export function spaceFindings(member: CheckedMember): readonly MemberFinding[] {
       foundOn(member, code, seen, { kind: 'free-space', folder });
     if (freeInodes < leastInodes) return found('disk-full', `${folder} has no free inodes`);
     const lack = lacking.find(({ device }) => device === space.device);
-    if (lack !== undefined) return found('disk-full', lackWords(lack, 'the next snapshot and log need'));
+    if (lack !== undefined)
+      return found('disk-full', formatLackOfSpace(lack, 'the next snapshot and log need'));
     const enoughBytes = Math.min(
       totalBytes * low.share,
       Math.max(low.leastBytes, low.snapshots * snapshotBytes),

@@ -10,7 +10,7 @@ import { localTransport } from '../../../remote/local.js';
 import { quote } from '../../../remote/quote.js';
 import { type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { serverLibrary } from '../../host/shell-libraries.js';
-import { type HistoryPorts, historyCheck } from './other-history.js';
+import { type HistoryQueries, historyCheck } from './other-history.js';
 import type { CheckedMember } from '../../member/read-server.js';
 
 const served = { ...logOf(writes(1, 1, 3)), currentEpoch: '1' };
@@ -34,7 +34,7 @@ async function findingsUnder(files: Files) {
     member('zk-0', 'follower', { ...served, ...standalone, 'snapshot.100000000': completeSnapshot }),
     member('zk-1', 'leader', files),
   ];
-  const ports: HistoryPorts = {
+  const ports: HistoryQueries = {
     transport: localTransport(),
     signal: new AbortController().signal,
     reach: { clientPort: () => expect.fail(), dial: (address) => address },

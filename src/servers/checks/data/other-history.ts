@@ -20,13 +20,13 @@ import type { ServiceObservation } from '../../../model/server-report.js';
 import { backupsFolder, backupSubfolder } from '../../storage/copies/backup-folder.js';
 import { type DiskOwner, type HostDisk, hostDisk } from '../../storage/disk/host-disk.js';
 import { compareHistory } from '../../storage/history/compare-history.js';
-import { backupLine, readServedBackups } from '../../storage/history/contained-backups-znode.js';
+import { backupLine, readContainedBackups } from '../../storage/history/contained-backups-znode.js';
 import {
-  type DiskSite,
   isLeaderSilent,
-  readServedHistory,
+  readEnsembleHistory,
   servingLeader,
 } from '../../storage/history/ensemble-history.js';
+import type { DiskAccess } from '../../storage/disk-access.js';
 import { wasGivenUp, isFromBeforeRecovery } from '../../storage/retention/given-up-history.js';
 import { type CheckedMember, hasProcess } from '../../member/read-server.js';
 import { diskErrorFinding } from './data-folders.js';
@@ -38,7 +38,7 @@ interface OtherData {
   readonly before: string | undefined;
 }
 
-export type HistoryPorts = Omit<DiskSite, 'ownerOf'>;
+export type HistoryQueries = Omit<DiskAccess, 'ownerOf'>;
 
 /** What the operator can do about writes that the leader lacks. */
 function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: OtherData): Remedy {
@@ -68,19 +68,19 @@ function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: O
 }
 
 interface Search {
-  readonly ports: HistoryPorts;
+  readonly ports: HistoryQueries;
   readonly leader: Address;
   readonly epoch: number | null;
   readonly depth: ExamRequest['depth'];
   /** The served history now, and as it was read once for all that does not change meanwhile. */
-  readonly servedNow: () => ReturnType<typeof readServedHistory>;
-  readonly served: () => ReturnType<typeof readServedHistory>;
+  readonly servedNow: () => ReturnType<typeof readEnsembleHistory>;
+  readonly served: () => ReturnType<typeof readEnsembleHistory>;
   readonly servedBackups: () => Promise<readonly string[]>;
 }
 
 /** `services`: of all members. `members`: those whose hosts were read. Read-only. */
 export function historyCheck(
-  ports: HistoryPorts,
+  ports: HistoryQueries,
   members: readonly CheckedMember[],
   services: readonly ServiceObservation[],
   depth: ExamRequest['depth'],
@@ -93,9 +93,9 @@ export function historyCheck(
         : notApplicable;
   }
   const owners = new Map(members.map((member) => [member.address, ownerOf(member)]));
-  const site = { ...ports, ownerOf: (address: Address) => owners.get(address) };
+  const access = { ...ports, ownerOf: (address: Address) => owners.get(address) };
   const serving = services.flatMap(({ address, mode }) => (mode === null ? [] : [address]));
-  const servedNow: Search['served'] = () => readServedHistory(site, serving);
+  const servedNow: Search['served'] = () => readEnsembleHistory(access, serving);
   const search = {
     ports,
     leader,
@@ -103,7 +103,7 @@ export function historyCheck(
     depth,
     servedNow,
     served: once(servedNow),
-    servedBackups: once(() => readServedBackups(ports, leader)),
+    servedBackups: once(() => readContainedBackups(ports, leader)),
   };
   return async (member) => verdictFrom(await findingsOn(search, member));
 }

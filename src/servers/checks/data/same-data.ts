@@ -22,7 +22,7 @@ import { rebuildRemedy } from '../../member/read-server.js';
 import { type CountSample, relateCounts } from './compare-znode-counts.js';
 import { verdictAmong } from '../rules.js';
 
-export interface DataPorts {
+export interface DataQueries {
   readonly observe: (addresses: readonly Address[]) => Promise<Services>;
   /** Opens and closes a session through this server. Never rejects. */
   readonly touch: (address: Address) => Promise<void>;
@@ -44,7 +44,7 @@ export const maxCountAttempts = 20;
 
 /** `first`: what the members have just reported. `withoutDigests`: members with `digest.enabled=false`. */
 export async function compareData(
-  ports: DataPorts,
+  ports: DataQueries,
   first: Services,
   withoutDigests: readonly Address[],
 ): Promise<Comparison> {
@@ -91,7 +91,7 @@ export function sameDataVerdicts(
 
 /** The members whose digest differs from the leader's. Null: no transaction has shown that for each member. */
 async function differByDigest(
-  { observe, touch }: DataPorts,
+  { observe, touch }: DataQueries,
   leader: Address,
   serving: readonly ServiceObservation[],
 ): Promise<readonly Address[] | null> {
@@ -140,7 +140,7 @@ function digestFindings(
  * samples may also decide by their pattern. That is only for a choice among members, where a wrong verdict stops no run.
  */
 export async function compareCounts(
-  { askSrvr, hasConfigNode }: DataPorts,
+  { askSrvr, hasConfigNode }: DataQueries,
   serving: readonly ServiceObservation[],
   amidWrites?: { readonly attempts: number },
 ): Promise<Comparison> {
@@ -246,7 +246,7 @@ function lacksConfigNode({ version }: ServiceObservation): boolean {
 /** A server that has gone back from 3.5 to 3.4 can keep /zookeeper/config from its snapshot. That is no node of a client. */
 async function withLeftovers(
   servers: readonly ServiceObservation[],
-  hasConfigNode: DataPorts['hasConfigNode'],
+  hasConfigNode: DataQueries['hasConfigNode'],
 ): Promise<readonly Address[]> {
   const found = await Promise.all(
     servers.map(async (server) =>

@@ -16,8 +16,8 @@ import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import { obstacleText, portLibrary } from '../../host/blocked-ports.js';
-import { type HostReach, printed, readHost } from '../../host/run-script.js';
-import type { Cure } from '../../member/remedy-kind.js';
+import { type HostClient, printed, readHost } from '../../host/run-script.js';
+import type { RemedyKind } from '../../member/remedy-kind.js';
 import { isElectionPortClosed, votesByTcp } from './election-port.js';
 import type { CheckedMember } from '../../member/read-server.js';
 import type { PeerLine } from '../../member/zoo-cfg/named-list.js';
@@ -44,7 +44,7 @@ const timeoutMs = 10_000;
 
 /** Tries all connections between the voters that serve. Read-only. */
 export function peerCheck<Member extends CheckedMember>(
-  source: HostReach & { readonly peersOf: (member: Member) => readonly PeerLine[] },
+  source: HostClient & { readonly peersOf: (member: Member) => readonly PeerLine[] },
   members: readonly Member[],
 ): (member: Member) => Promise<CheckVerdict> {
   const voters = members.filter(votesByTcp);
@@ -75,7 +75,7 @@ export function peerCheck<Member extends CheckedMember>(
   return async (member) =>
     verdictAmong(
       voters,
-      attemptFindings((await attempts).flat(), (cure) => member.remedy(cure, member)),
+      attemptFindings((await attempts).flat(), (remedyKind) => member.remedy(remedyKind, member)),
       member.address,
     );
 }
@@ -88,7 +88,7 @@ function portsOf(peer: CheckedMember, { quorumPort, electionPort }: PeerLine): r
   ];
 }
 
-type Wording = (cure: Cure) => Remedy;
+type Wording = (remedyKind: RemedyKind) => Remedy;
 
 /** Pure. */
 export function attemptFindings(attempts: readonly PeerAttempt[], word: Wording): readonly MemberFinding[] {

@@ -15,7 +15,7 @@ import {
 } from '../../../engine/contract/verdict.js';
 import type { Address } from '../../../model/ensemble.js';
 import { countWords } from '../../../model/wording.js';
-import type { HostReach } from '../../host/run-script.js';
+import type { HostClient } from '../../host/run-script.js';
 import { askJava, type FileResult, pathIn, storeFields } from '../../storage/java/run-java.js';
 import {
   type CheckedMember,
@@ -48,7 +48,7 @@ const limitMs = 20_000;
 
 /** The check of all running `members`. It notes in `certificates` what it has read of each. Read-only. */
 export function keyFileCheck(
-  hosts: HostReach,
+  hosts: HostClient,
   members: readonly CheckedMember[],
   certificates: Map<Address, readonly CertificateReading[]>,
 ): (member: CheckedMember) => Promise<CheckVerdict> {
@@ -61,7 +61,7 @@ export function keyFileCheck(
 }
 
 async function checkAll(
-  hosts: HostReach,
+  hosts: HostClient,
   members: readonly CheckedMember[],
 ): Promise<ReadonlyMap<Address, KeyFiles>> {
   const all = await Promise.all(
@@ -100,7 +100,7 @@ const nothing: Omit<KeyFiles, 'verdict'> = { certificates: [], handshakes: new M
 
 /** Checks the files of a running server, and what it presents. It starts Java once, and only if there is something to check. */
 export async function checkKeyFiles(
-  hosts: HostReach,
+  hosts: HostClient,
   member: TlsMember,
   peers: readonly PeerLine[] = [],
 ): Promise<KeyFiles> {

@@ -11,14 +11,14 @@ import { type OwnLogin, ownLogin } from '../../host/access/client-access.js';
 import type { AclEntry } from '../../storage/formats/transaction-format.js';
 import type { CheckedMember } from '../../member/read-server.js';
 import { loginPaths, loginVerdict } from './check-login.js';
-import type { SiteHosts } from '../../host/cluster-spec.js';
+import type { ClusterClient } from '../../host/cluster-spec.js';
 
 /** The access list of each znode that exists. `hidden`: our login may not read it. */
 export type SeenAcls = ReadonlyMap<string, readonly AclEntry[] | 'hidden'>;
 
 /** Asks one member that serves. A refused login or a silent member gives no finding: the reading of the lock reports those. */
 export async function ownAccessFindings(
-  { cluster, signal: stop }: Pick<SiteHosts, 'cluster' | 'signal'>,
+  { cluster, signal: stop }: Pick<ClusterClient, 'cluster' | 'signal'>,
   reach: ClientReach,
   members: readonly CheckedMember[],
 ): Promise<readonly MemberFinding[]> {

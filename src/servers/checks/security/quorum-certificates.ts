@@ -9,7 +9,7 @@ import { compareVersions } from '../../../model/change/upgrade.js';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { askJava, type FileResult, pathIn, storeFields } from '../../storage/java/run-java.js';
-import type { HostReach } from '../../host/run-script.js';
+import type { HostClient } from '../../host/run-script.js';
 import type { ConfiguredMember } from '../../member/read-member.js';
 
 const [keyStore, trustStore] = ['ssl.quorum.keyStore', 'ssl.quorum.trustStore'];
@@ -34,7 +34,7 @@ const identitySchema = z
  * restart. Those files can be gone already. Read-only.
  */
 export async function certificateProblems(
-  hosts: HostReach,
+  hosts: HostClient,
   members: readonly ConfiguredMember[],
   former: readonly ConfiguredMember[],
 ): Promise<readonly HostProblem[]> {
@@ -53,7 +53,7 @@ interface CertificateProblem extends HostProblem {
  * another one takes. Read-only.
  */
 export async function peerCertificateFaults(
-  hosts: HostReach,
+  hosts: HostClient,
   members: readonly ConfiguredMember[],
 ): Promise<readonly CertificateProblem[]> {
   const faults = (await allProblems(hosts, members, [])).filter(({ kind }) => kind === 'fault');
@@ -78,7 +78,7 @@ function firstOfEach(problems: readonly CertificateProblem[]): readonly Certific
 }
 
 async function allProblems(
-  hosts: HostReach,
+  hosts: HostClient,
   members: readonly ConfiguredMember[],
   former: readonly ConfiguredMember[],
 ): Promise<readonly CertificateProblem[]> {
@@ -107,7 +107,7 @@ function listedName({ ownName, view }: ConfiguredMember): string {
 
 /** `peer`: the name of another server. The source address is that of a connection to it. */
 async function readIdentity(
-  hosts: HostReach,
+  hosts: HostClient,
   member: ConfiguredMember,
   peer: string,
 ): Promise<Identity | HostProblem> {
@@ -154,7 +154,7 @@ async function readIdentity(
 
 /** Asks the Java of `member` what it thinks of each other server. */
 async function peerProblems(
-  hosts: HostReach,
+  hosts: HostClient,
   member: ConfiguredMember,
   identities: readonly Identity[],
 ): Promise<readonly CertificateProblem[]> {
@@ -220,7 +220,7 @@ function checksNames(member: ConfiguredMember): boolean {
  * lead. Without it, `listed` is an IP address, which keeps its reverse name. Null: it fits. Read-only.
  */
 export async function futureNameProblem(
-  hosts: HostReach,
+  hosts: HostClient,
   server: ConfiguredMember,
   peer: string,
   { listed, ip }: { readonly listed: string; readonly ip?: string },

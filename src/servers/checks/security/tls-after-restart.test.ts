@@ -4,7 +4,7 @@ import { memberFinding } from '../../../engine/contract/member-checks.js';
 import { problemsOf } from '../../../engine/observe/member-problems.js';
 import { hostRemedy } from '../host-remedy.js';
 import type { CheckedMember } from '../../member/read-server.js';
-import { handshakeFindings, type ShakingMember } from './tls-after-restart.js';
+import { handshakeFindings, type RestartingMember } from './tls-after-restart.js';
 import type { Handshake } from './read-certificates.js';
 
 const presented = { kind: 'known', fingerprint: '', endsAt: '', secondsLeft: -1 } as const;
@@ -15,8 +15,8 @@ const names = (size: number): readonly string[] => Array.from({ length: size }, 
 function voters(
   size: number,
   shake: (from: string, to: string) => Partial<Handshake>,
-  more: Partial<ShakingMember> = {},
-): readonly ShakingMember[] {
+  more: Partial<RestartingMember> = {},
+): readonly RestartingMember[] {
   return names(size).map((address) => ({
     member: {
       address,
@@ -62,7 +62,10 @@ test('the members that have not loaded the authority of zk2 restart before it', 
 });
 
 /** The same voters, of which `idle` run without serving. */
-const withIdle = (all: readonly ShakingMember[], ...idle: readonly string[]): readonly ShakingMember[] =>
+const withIdle = (
+  all: readonly RestartingMember[],
+  ...idle: readonly string[]
+): readonly RestartingMember[] =>
   all.map((one) =>
     idle.includes(one.member.address)
       ? { ...one, member: { ...one.member, service: { ...one.member.service, mode: null } } }

@@ -12,7 +12,7 @@ import { type CheckedMember, foundOn, restartRemedy } from '../../member/read-se
 import type { Handshake } from './read-certificates.js';
 
 /** A running voter. */
-export interface ShakingMember {
+export interface RestartingMember {
   readonly member: CheckedMember;
   /** Whether its next start presents another certificate than it does now. */
   readonly isRenewed: boolean;
@@ -26,19 +26,22 @@ export interface ShakingMember {
  * A member that serves has joined with the certificate that it presents. If a server refuses the same one from us, it more
  * likely refuses something about our connection, and that must not stop a run.
  */
-function isFailed({ member, isRenewed }: ShakingMember, { isTrusted, isAccepted }: Handshake): boolean {
+function isFailed({ member, isRenewed }: RestartingMember, { isTrusted, isAccepted }: Handshake): boolean {
   return isTrusted === 'no' || (isAccepted === 'no' && (isRenewed || member.service.mode === null));
 }
 
 /** The members with which `from` could not connect after its start. */
-export function failedPeers(from: ShakingMember): readonly Address[] {
+export function failedPeers(from: RestartingMember): readonly Address[] {
   return [...from.handshakes].flatMap(([to, handshake]) => (isFailed(from, handshake) ? [to] : []));
 }
 
 /** `size`: the number of voters, also of those that are stopped or were not examined. */
-export function handshakeFindings(voters: readonly ShakingMember[], size: number): readonly MemberFinding[] {
+export function handshakeFindings(
+  voters: readonly RestartingMember[],
+  size: number,
+): readonly MemberFinding[] {
   const sound = voters.filter(({ hasBadFiles }) => !hasBadFiles);
-  const failingAt = ({ member }: ShakingMember): readonly ShakingMember[] =>
+  const failingAt = ({ member }: RestartingMember): readonly RestartingMember[] =>
     sound.filter((from) => failedPeers(from).includes(member.address));
   // The files of all these members fit each other, so the fault is in what a process has loaded.
   const outdated = sound.filter((to) => failingAt(to).length > 0);
@@ -73,8 +76,8 @@ export function handshakeFindings(voters: readonly ShakingMember[], size: number
 function noRejoin(
   member: CheckedMember,
   seen: string,
-  outdated: readonly ShakingMember[],
-  voters: readonly ShakingMember[],
+  outdated: readonly RestartingMember[],
+  voters: readonly RestartingMember[],
 ): MemberFinding {
   if (voters.some((one) => one.member.service.mode !== null))
     return foundOn(member, 'no-rejoin', seen, { kind: 'restart-together', members: addressesOf(voters) });
@@ -82,7 +85,7 @@ function noRejoin(
   return memberFinding('no-rejoin', member.address, seen, remedy);
 }
 
-function addressesOf(members: readonly ShakingMember[]): readonly Address[] {
+function addressesOf(members: readonly RestartingMember[]): readonly Address[] {
   return members.map(({ member }) => member.address);
 }
 
@@ -90,8 +93,8 @@ function addressesOf(members: readonly ShakingMember[]): readonly Address[] {
  * A member that starts must hear the leader and a quorum. The leader restarts after the other outdated members, and a member
  * that does not serve loses nothing.
  */
-function canRejoin(one: ShakingMember, voters: readonly ShakingMember[], size: number): boolean {
-  const modeOf = ({ member }: ShakingMember): string | null => member.service.mode;
+function canRejoin(one: RestartingMember, voters: readonly RestartingMember[], size: number): boolean {
+  const modeOf = ({ member }: RestartingMember): string | null => member.service.mode;
   const lost = voters.filter(({ member }) => failedPeers(one).includes(member.address));
   const heard = voters.filter((other) => other !== one && modeOf(other) !== null && !lost.includes(other));
   // A voter that was not examined counts if it has taken the handshake.
@@ -102,11 +105,11 @@ function canRejoin(one: ShakingMember, voters: readonly ShakingMember[], size: n
   return lost.every((other) => modeOf(other) !== 'leader') && heard.length + further.length >= quorumOf(size);
 }
 
-function isAmong(voters: readonly ShakingMember[], address: Address): boolean {
+function isAmong(voters: readonly RestartingMember[], address: Address): boolean {
   return voters.some(({ member }) => member.address === address);
 }
 
-function outdatedWords(address: Address, failing: readonly ShakingMember[]): string {
+function outdatedWords(address: Address, failing: readonly RestartingMember[]): string {
   const distrusting = failing.filter(({ handshakes }) => handshakes.get(address)?.isTrusted === 'no');
   const first = distrusting[0]?.handshakes.get(address);
   if (first === undefined)
@@ -117,7 +120,10 @@ function outdatedWords(address: Address, failing: readonly ShakingMember[]): str
 }
 
 /** Before a step, a run examines only the member that stops. A certificate can have ended since the run began. */
-function ofUnexaminedPeers(one: ShakingMember, voters: readonly ShakingMember[]): readonly MemberFinding[] {
+function ofUnexaminedPeers(
+  one: RestartingMember,
+  voters: readonly RestartingMember[],
+): readonly MemberFinding[] {
   const failed = failedPeers(one).filter((to) => !isAmong(voters, to));
   if (failed.length === 0 || 2 * failed.length < one.handshakes.size) return [];
   const seen = `with the stores in its files, a TLS handshake with ${formatList(failed)} fails`;

@@ -4,10 +4,10 @@ import type { HostProblem } from '../../../engine/contract/host-problem.js';
 import { memberFinding, type MemberFinding, unchecked } from '../../../engine/contract/member-checks.js';
 import { type Address, idOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
-import type { HostReach } from '../../host/run-script.js';
+import type { HostClient } from '../../host/run-script.js';
 import type { ConfiguredMember } from '../../member/read-member.js';
 import { type CheckedMember, isSettingOn } from '../../member/read-server.js';
-import { failedPeers, handshakeFindings, type ShakingMember } from './tls-after-restart.js';
+import { failedPeers, handshakeFindings, type RestartingMember } from './tls-after-restart.js';
 import type { PeerLine } from '../../member/zoo-cfg/named-list.js';
 import { peerCertificateFaults } from './quorum-certificates.js';
 import {
@@ -55,7 +55,7 @@ export function tlsPeersOf(member: CheckedMember, members: readonly CheckedMembe
 
 /** `all`: the running members. Read-only. */
 export async function findingsBetween(
-  hosts: HostReach,
+  hosts: HostClient,
   all: readonly CheckedKeys[],
 ): Promise<readonly MemberFinding[]> {
   const shaking = all.flatMap(({ member, certificates, verdict, handshakes }) => {
@@ -79,8 +79,8 @@ export async function findingsBetween(
 
 /** Compares the files of the members with each other. While all present what their files have, the handshakes have done that. */
 async function fileFindings(
-  hosts: HostReach,
-  shaking: readonly (ShakingMember & { readonly member: ConfiguredMember })[],
+  hosts: HostClient,
+  shaking: readonly (RestartingMember & { readonly member: ConfiguredMember })[],
 ): Promise<readonly MemberFinding[]> {
   const sound = shaking.filter(({ hasBadFiles }) => !hasBadFiles);
   if (sound.length < 2 || sound.every((one) => !one.isRenewed && failedPeers(one).length === 0)) return [];

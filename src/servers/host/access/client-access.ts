@@ -8,28 +8,28 @@ import type { Connector } from '../../../clients/connector.js';
 import type { SecureClient } from '../../../clients/socket.js';
 import { quote } from '../../../remote/quote.js';
 import { readPasswordFile, readSecretFile } from '../../../cluster-file/secret-file.js';
-import { portsAt, type Site, dialAddress } from '../cluster-spec.js';
+import { portsAt, type ClusterSpec, dialAddress } from '../cluster-spec.js';
 import { credentialsFor } from './credentials.js';
 import { kerberosLogin } from './kerberos-login.js';
 import type { Security } from './security-keys.js';
 
-export function siteReach(site: Site, connector: () => Connector): ClientReach {
+export function clientReachOf(spec: ClusterSpec, connector: () => Connector): ClientReach {
   return {
-    clientPort: (address) => portsAt(site, address).clientPort,
-    dial: (address) => dialAddress(site, address),
-    access: clientAccess(site, connector),
-    node: site.security?.node,
+    clientPort: (address) => portsAt(spec, address).clientPort,
+    dial: (address) => dialAddress(spec, address),
+    access: clientAccess(spec, connector),
+    node: spec.security?.node,
     loginKeys: [
       ...(['saslFile', 'kerberos', 'certificateFile'] as const).flatMap((key) =>
-        site.security?.[key] === undefined ? [] : [`security.${key}` as const],
+        spec.security?.[key] === undefined ? [] : [`security.${key}` as const],
       ),
-      ...(site.zookeeper.credentialsFile === undefined ? [] : ['zookeeper.credentialsFile' as const]),
+      ...(spec.zookeeper.credentialsFile === undefined ? [] : ['zookeeper.credentialsFile' as const]),
     ],
   };
 }
 
 /** Reads the files once, at the first connection. After a failure the next connection reads them again. */
-function clientAccess(cluster: Site, connector: () => Connector): LoadAccess {
+function clientAccess(cluster: ClusterSpec, connector: () => Connector): LoadAccess {
   let loading: Promise<ClientAccess> | null = null;
   return () => {
     loading ??= load(cluster, connector).catch((error: unknown) => {
@@ -40,7 +40,7 @@ function clientAccess(cluster: Site, connector: () => Connector): LoadAccess {
   };
 }
 
-async function load(cluster: Site, connector: () => Connector): Promise<ClientAccess> {
+async function load(cluster: ClusterSpec, connector: () => Connector): Promise<ClientAccess> {
   const credentials = await credentialsFor(cluster);
   if (credentials.kind === 'unreadable') throw new Error(credentials.reason);
   return {
@@ -73,7 +73,7 @@ export interface OwnLogin {
 }
 
 /** A file that can't be read gives no login. The first connection reports why. */
-export async function ownLogin(cluster: Site): Promise<OwnLogin> {
+export async function ownLogin(cluster: ClusterSpec): Promise<OwnLogin> {
   const { saslFile, kerberos, certificateFile } = cluster.security ?? {};
   const credentials = await credentialsFor(cluster);
   const user = saslFile === undefined ? null : await saslUser(saslFile).catch(() => null);

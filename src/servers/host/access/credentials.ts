@@ -2,7 +2,7 @@
 // Secret: no argument, journal or message contains them.
 
 import { readSecretFile } from '../../../cluster-file/secret-file.js';
-import type { Site } from '../cluster-spec.js';
+import type { ClusterSpec } from '../cluster-spec.js';
 
 /** The environment variable that overrides `zookeeper.credentialsFile` of the cluster file. */
 export const credentialsVariable = 'SUCCESSION_ZOOKEEPER_CREDENTIALS';
@@ -15,7 +15,7 @@ export type Credentials =
 
 /** Reads `super:PASSWORD` from the environment, or from the file that the cluster file names. */
 export async function credentialsFor(
-  cluster: Site,
+  cluster: ClusterSpec,
   environment: NodeJS.ProcessEnv = process.env,
 ): Promise<Credentials> {
   const given = environment[credentialsVariable]?.trim() ?? '';

@@ -4,7 +4,7 @@ import type { HostAccess } from '../../../cluster-file/cluster-keys.js';
 import { typedCommand } from '../../../model/shell-word.js';
 
 /** Runs `script` on `host`, with the login and the rights that the cluster file gives to Succession. */
-export function lineForHost({ transport, ssh }: HostAccess, host: string, script: string): string {
+export function commandLineForHost({ transport, ssh }: HostAccess, host: string, script: string): string {
   const plainWords = /^[\w@%+:,./-]+(?: [\w@%+=:,./-]+)*$/.test(script) ? script.split(' ') : null;
   const { configFile, user, port, sudo = 'none' } = ssh ?? {};
   const login = [

@@ -5,7 +5,7 @@ import type { Ports } from '../../../cluster-file/server-keys.js';
 import { isLoopback } from '../../../model/address.js';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
-import type { Site } from '../../host/cluster-spec.js';
+import type { ClusterSpec } from '../../host/cluster-spec.js';
 import { settingsIn } from '../zoo-cfg/properties.js';
 import { listFileOf, type ServerFiles } from '../zoo-cfg/server-files.js';
 import { type ListedServer, readServerList } from '../zoo-cfg/server-list.js';
@@ -198,7 +198,7 @@ export function plainPort(
 
 /** The ports of the server with this id. `member`: that server, or one that lists it. */
 export function foundPorts(
-  given: Pick<Site, 'security'> & {
+  given: Pick<ClusterSpec, 'security'> & {
     readonly zookeeper: Partial<Record<keyof Ports, number | undefined>>;
   },
   { asked, settings, servers }: FoundMember,

@@ -3,7 +3,7 @@
 import type { HostUnknown } from '../../../engine/contract/observation.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, shellScript, type ShellPart } from '../../../remote/shell-file.js';
-import { runHostScript, byKey, type HostReach, readHost } from '../../host/run-script.js';
+import { runHostScript, byKey, type HostClient, readHost } from '../../host/run-script.js';
 import { serverLibrary } from '../../host/shell-libraries.js';
 import { ownerSignsLibrary } from '../managing-programs.js';
 import { bootLibrary, processLibrary, containerLibrary } from './discovery-scripts.js';
@@ -61,7 +61,7 @@ const timeoutMs = 15_000;
  * server. Read-only. Never throws.
  */
 export async function readServers(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   managers: readonly ManagerSigns[],
   configuration?: string,
@@ -100,7 +100,7 @@ function rootRemedy(account: string, sudo: SudoAnswer): string {
 
 /** Reads the files that `zoo.cfg` names. A relative path begins in the working folder of the server. */
 async function withFiles(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   server: ProcessFacts,
 ): Promise<(ServerProcess & { readonly kind: 'known' }) | HostUnknown> {

@@ -15,7 +15,12 @@ interface ChangedOptions {
 /** Below this, Java ends with "Too small maximum heap". A number without a unit means bytes. */
 const leastHeapBytes = 2 * 2 ** 20;
 
-export function javaFaultOf({ text, written, added, unknownOption }: ChangedOptions): string | undefined {
+export function invalidJavaOption({
+  text,
+  written,
+  added,
+  unknownOption,
+}: ChangedOptions): string | undefined {
   if (unknownOption !== undefined) return `its Java refuses the option ${unknownOption}`;
   const wrong = added.find(
     (option) =>

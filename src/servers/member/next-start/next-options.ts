@@ -4,7 +4,7 @@
 
 import * as z from 'zod';
 import { printed } from '../../host/run-script.js';
-import { javaFaultOf } from './invalid-java-options.js';
+import { invalidJavaOption } from './invalid-java-options.js';
 import { isSameOption, optionsInForce, optionValue } from './option-values.js';
 import {
   defaultHeaps,
@@ -126,7 +126,7 @@ export function nextOptionsOf(running: readonly string[], read: OptionFiles, sta
       ? running
       : [...running.filter((option) => lost.every((one) => one.running !== option)), ...added],
     missingJava: read.missingJava,
-    javaFault: javaFaultOf({
+    javaFault: invalidJavaOption({
       text: changedText,
       written: ofChanged,
       added: ofChanged.filter((word) => !running.some((option) => isSameOption(option, word))),

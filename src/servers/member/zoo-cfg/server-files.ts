@@ -3,7 +3,7 @@
 import { type Address, idOf } from '../../../model/ensemble.js';
 import { syntaxOf } from '../../../clients/zookeeper/server-value.js';
 import { isSettingOn } from '../read-server.js';
-import type { Site } from '../../host/cluster-spec.js';
+import type { ClusterSpec } from '../../host/cluster-spec.js';
 import { type NamedList, namedList } from './named-list.js';
 import { propertyLines, settingsIn } from './properties.js';
 import { isListLine, readServerList, type ListFormat } from './server-list.js';
@@ -33,7 +33,7 @@ export interface UnsupportedFile {
 }
 
 interface VersionOf {
-  readonly zookeeper: Pick<Site['zookeeper'], 'version'>;
+  readonly zookeeper: Pick<ClusterSpec['zookeeper'], 'version'>;
 }
 
 /** The file with the server list of `owner`. */
@@ -70,7 +70,7 @@ export function listFileOf(
 }
 
 /** A member that has lost its disk has no `myid`. Its id in the ensemble counts instead, if that line has the wildcard. */
-export function withLostId(cluster: Site, owner: Address, files: ServerFiles): ServerFiles {
+export function withLostId(cluster: ClusterSpec, owner: Address, files: ServerFiles): ServerFiles {
   if (files.serverId !== null || listOf(cluster, owner, files).kind === 'list') return files;
   const assumed = { ...files, serverId: idOf(cluster.ensemble, owner) ?? null };
   return listOf(cluster, owner, assumed).kind === 'list' ? assumed : files;
@@ -78,7 +78,7 @@ export function withLostId(cluster: Site, owner: Address, files: ServerFiles): S
 
 /** The server list of `owner`. `path`: the file that has it. */
 export function listOf(
-  cluster: Site,
+  cluster: ClusterSpec,
   owner: Address,
   files: ServerFiles,
 ): (Exclude<NamedList, { kind: 'unsupported' }> & { readonly path: string }) | UnsupportedFile {

@@ -1,6 +1,6 @@
 import { canonicalHost, type NameServer } from '../../../clients/zookeeper/server-lines.js';
 import type { Address } from '../../../model/ensemble.js';
-import { hostListed, type Site } from '../../host/cluster-spec.js';
+import { hostListed, type ClusterSpec } from '../../host/cluster-spec.js';
 import { isWildcard } from './named-list.js';
 
 /**
@@ -8,7 +8,7 @@ import { isWildcard } from './named-list.js';
  * that only it uses, such as that of a network card behind a translated one. Other lines must hold an address
  * that leads to the server.
  */
-export function namesFor(cluster: Site, self: Address): NameServer {
+export function namesFor(cluster: ClusterSpec, self: Address): NameServer {
   return (addresses, isOwn) => {
     const known = addresses.flatMap((address) => hostListed(cluster, address) ?? [])[0];
     // A member that has moved can have the address of its new machine on its own line.

@@ -1,7 +1,7 @@
 // The files of a standalone server. It needs no server line, no `myid`, and no limits for other servers.
 
 import type { Address, Member } from '../../../model/ensemble.js';
-import type { Site } from '../../host/cluster-spec.js';
+import type { ClusterSpec } from '../../host/cluster-spec.js';
 import type { ListFile } from './server-files.js';
 import { type ListedServer, readServerList } from './server-list.js';
 
@@ -21,7 +21,7 @@ export function standaloneLines({ text, format }: ListFile): readonly ListedServ
  * ensemble. The address matters because a new member can have a file without server lines too, from its
  * package.
  */
-export function standaloneMember({ ensemble }: Site, address: Address, file: ListFile): Member | null {
+export function standaloneMember({ ensemble }: ClusterSpec, address: Address, file: ListFile): Member | null {
   const [only, ...others] = ensemble;
   const lines = only?.address === address && others.length === 0 ? standaloneLines(file) : null;
   return only === undefined || lines === null ? null : { id: lines[0]?.id ?? only.id, address };

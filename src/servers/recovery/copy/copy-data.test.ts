@@ -16,7 +16,7 @@ import type { RecoverySource } from '../../../planner/recovery/recovery.js';
 import { copyData, openSource } from './copy-data.js';
 import { purgedSource } from '../source/purged-source.js';
 import { readPart, sourceFacts } from '../source/read-sources.js';
-import type { RecoverySite, SiteWork } from '../recovery-driver.js';
+import type { RecoveryDriver, RecoveryContext } from '../recovery-driver.js';
 
 async function factsOf(files: Files) {
   const content = await readPart(memoryDisk('zk1', files), {}, recoveryHosts.say);
@@ -82,9 +82,15 @@ test.each([
   ['is stopped, and is not listed', 'zk2', '0x55', null, undefined],
 ])('before all servers stop, the source of a moment %s', async (_, host, snapshot, mode, kind) => {
   await survivorsWith({ zk1: { files: standalone } });
-  const site = { ...recoveryHosts, copiesEarly: false, platform: { observeService: async () => ({ mode }) } };
+  const driver = {
+    ...recoveryHosts,
+    copiesEarly: false,
+    platform: { observeService: async () => ({ mode }) },
+  };
   const work = { hosts: recoveryHosts, recovery: { source: { kind: 'disk', host, cut: { snapshot } } } };
-  expect((await purgedSource(site as unknown as RecoverySite, work as unknown as SiteWork))?.kind).toBe(kind);
+  expect(
+    (await purgedSource(driver as unknown as RecoveryDriver, work as unknown as RecoveryContext))?.kind,
+  ).toBe(kind);
 });
 
 test('the copy fails if a folder ends elsewhere than the snapshot that was agreed', async () => {

@@ -12,7 +12,7 @@ import { dataSizeWords, recoverySourceWords } from '../../../planner/recovery/re
 import { isRefusal } from '../../../remote/copy-attempts.js';
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import type { CommandResult } from '../../../remote/transport.js';
-import { broughtDisk } from '../../backup/open/local-backup.js';
+import { openLocalBackup } from '../../backup/open/local-backup.js';
 import { type DiskContent, partBytes } from '../../storage/disk/disk-content.js';
 import type { DiskFiles } from '../../storage/disk/disk-files.js';
 import { logHeader } from '../../storage/formats/log-format.js';
@@ -194,7 +194,7 @@ export async function openSource(
   const unreadable = (reason: string): Exclude<Outcome, { readonly kind: 'done' }> =>
     failed(`${recoverySourceWords(source)} can't be read: ${reason}`, 'correct the cause');
   if ('path' in source) {
-    const disk = await broughtDisk(source.path, hosts.signal, hosts.say);
+    const disk = await openLocalBackup(source.path, hosts.signal, hosts.say);
     if (disk.kind === 'unknown') return failed(disk.reason, disk.remedy);
     const content = await readPart(disk, source, hosts.say);
     if (content.kind === 'unknown') return unreadable(content.reason);

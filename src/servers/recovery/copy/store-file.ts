@@ -10,7 +10,7 @@ import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import type { CommandOptions } from '../../../remote/transport.js';
 import { commandLimitMs } from '../../../time/pace.js';
 import { scriptOutcome } from '../../actions/change-scripts.js';
-import type { HostReach } from '../../host/run-script.js';
+import type { HostClient } from '../../host/run-script.js';
 import { hostLines } from '../../host/shell-libraries.js';
 import type { ServerView } from '../../host/cluster-spec.js';
 import { checksumOf } from '../../host/posix-checksum.js';
@@ -50,7 +50,7 @@ export function bufferSource(content: Buffer): FileSource & { readonly checksum:
 
 /** Passes the file through this machine. The result is that of the last `send`, or the failure. Never throws. */
 export function storeFile(
-  hosts: HostReach,
+  hosts: HostClient,
   { from, bytes, send, onBytes }: FileSource,
   targets: readonly StoringHost[],
   patience: CopyPatience = usualPatience,
@@ -110,7 +110,7 @@ function withoutFirst(bytes: number): Transform {
 
 /** For a host that has the source itself. After `limitMs`, the copy continues if the file has grown. Never throws. */
 export function storeOnHost(
-  hosts: HostReach,
+  hosts: HostClient,
   target: StoringHost,
   limitMs: number,
   patience: CopyPatience = usualPatience,
@@ -143,7 +143,7 @@ interface PartialCopy {
 
 /** Only the hosts know whether a copy moves: on a slow line, megabytes wait in buffers on their way. */
 async function untilStored<End extends Sent | Outcome>(
-  hosts: HostReach,
+  hosts: HostClient,
   targets: readonly StoringHost[],
   patience: CopyPatience,
   attempt: (copies: readonly PartialCopy[]) => Promise<End>,
@@ -171,7 +171,7 @@ async function untilStored<End extends Sent | Outcome>(
 type Stored = { readonly kind: 'stored'; readonly bytes: number } | NotDone;
 
 async function store(
-  { transport, signal }: HostReach,
+  { transport, signal }: HostClient,
   { host, script }: StoringHost,
   offset: number | 'ask',
   options: Omit<CommandOptions, 'signal'>,

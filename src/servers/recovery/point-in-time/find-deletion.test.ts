@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { dataFolderWith, type Files, logOf } from '../../../../test/support/zookeeper/history-files.js';
 import { change } from '../../../../test/support/zookeeper/tree-files.js';
-import { broughtDisk } from '../../backup/open/local-backup.js';
+import { openLocalBackup } from '../../backup/open/local-backup.js';
 import { type DiskFiles, UnreadableFileError } from '../../storage/disk/disk-files.js';
 import { findDeletion } from './find-deletion.js';
 
 async function diskOf(...logs: readonly Files[]): Promise<DiskFiles> {
   const files = Object.fromEntries(logs.flatMap((log) => Object.entries(log)));
-  const disk = await broughtDisk(dataFolderWith(files), new AbortController().signal);
+  const disk = await openLocalBackup(dataFolderWith(files), new AbortController().signal);
   if (disk.kind === 'unknown') throw new Error(disk.reason);
   return disk;
 }

@@ -3,11 +3,11 @@
 import { compact } from '../../../model/compact.js';
 import { countWords } from '../../../model/wording.js';
 import { type DiskFiles, zxidText } from '../../storage/disk/disk-files.js';
-import { sessionIn, opensSession, type TransactionMark } from '../../storage/formats/log-format.js';
-import { firstLogged, markWords } from '../../storage/disk/log-records.js';
+import { sessionIn, opensSession, type TimedZxid } from '../../storage/formats/log-format.js';
+import { firstLogged, formatTimedZxid } from '../../storage/disk/log-records.js';
 import { isFirstOfAll } from '../../storage/disk/transaction-chain.js';
 import { chooseDeletion, type DeletionChoice, nearMs } from './choose-deletion.js';
-import type { CutPlace } from './truncation-point.js';
+import type { TruncationPoint } from './truncation-point.js';
 import { maxDeletionPauseMs, type Deletion, type SubtreeStep } from '../../storage/tree/group-deletions.js';
 import { readSubtreeLog, type SubtreeLog } from './subtree-log.js';
 
@@ -23,20 +23,22 @@ const searchedBeforeMs = 24 * 3_600_000;
 export async function findDeletion(
   disks: readonly DiskFiles[],
   path: string,
-): Promise<CutPlace | OpenDeletion> {
+): Promise<TruncationPoint | OpenDeletion> {
   const log = await readSubtreeLog(disks, path, (part) => reachesBeforeWholeDeletion(part, path));
   const { steps, ranges, unread } = log;
   const gaps = ranges.map(({ first }) => first).filter(({ zxid }) => !isFirstOfAll(zxid));
   const unreadWords = unread.map(({ name, reason }) => `the logs of ${name} can't be read: ${reason}`);
   const choice = chooseDeletion(steps, path, gaps.length === 0);
   if (choice.kind === 'none') {
-    const since = ranges[0] ? `since ${markWords(ranges[0].first)}` : 'in the logs';
+    const since = ranges[0] ? `since ${formatTimedZxid(ranges[0].first)}` : 'in the logs';
     const none = `no transaction ${since} deletes ${path} or a znode below it${ranges.length > 1 ? ', but the logs have gaps' : ''}. Check the spelling. If the client has a chroot, put that before the path`;
     const hasReadNothing = ranges.length === 0 && unread.length > 0;
     return { kind: 'miss', reason: compact([...unreadWords, !hasReadNothing && none]).join('; ') };
   }
   if (choice.kind !== 'chosen') {
-    const unseen = gaps.slice(-1).map((gap) => `the search lacks transactions before ${markWords(gap)}`);
+    const unseen = gaps
+      .slice(-1)
+      .map((gap) => `the search lacks transactions before ${formatTimedZxid(gap)}`);
     return { ...choice, limits: [...unseen, ...unreadWords] };
   }
   const { first, last } = choice.deletion;
@@ -45,7 +47,7 @@ export async function findDeletion(
     gap === undefined || (gap.zxid <= first.zxid && (await isBeginningLogged(disks, steps, gap, first)));
   const doubt = isSeen
     ? null
-    : `The logs lack transactions before ${markWords(gap)}, so ${gap.zxid > last.zxid ? 'they can lack a later deletion' : 'the deletion can have begun earlier'}.`;
+    : `The logs lack transactions before ${formatTimedZxid(gap)}, so ${gap.zxid > last.zxid ? 'they can lack a later deletion' : 'the deletion can have begun earlier'}.`;
   const notes = [
     ...deletionNotes(path, choice),
     ...unreadWords.map((words) => `The search can have missed a deletion, because ${words}.`),
@@ -73,25 +75,25 @@ function deletionNotes(
   const earlier = notable.findLast(({ first, last }) => first.zxid < zxid && last.at > at - nearMs);
   const later = notable.findLast(({ first }) => first.zxid > zxid);
   return compact([
-    `The deletion ${deletion.deletesTop ? 'of' : 'below'} ${path} ${deletionWords(deletion)}.`,
+    `The deletion ${deletion.deletesTop ? 'of' : 'below'} ${path} ${formatDeletion(deletion)}.`,
     earlier !== undefined &&
-      `A smaller deletion before it is not undone. It ${deletionWords(earlier)}. If that belongs to the mistake, use --before ${zxidText(earlier.first.zxid)} instead.`,
+      `A smaller deletion before it is not undone. It ${formatDeletion(earlier)}. If that belongs to the mistake, use --before ${zxidText(earlier.first.zxid)} instead.`,
     later !== undefined &&
-      `A smaller deletion after it ${deletionWords(later)}. To go back only that far, use --before ${zxidText(later.first.zxid)} instead.`,
+      `A smaller deletion after it ${formatDeletion(later)}. To go back only that far, use --before ${zxidText(later.first.zxid)} instead.`,
   ]);
 }
 
 /** `began with 0x108 from …, and removed 40 znodes (first /jobs/1), of which 38 are still missing`. */
-export function deletionWords(deletion: Deletion): string {
+export function formatDeletion(deletion: Deletion): string {
   const { first, znodes, missing } = deletion;
   const rest =
     missing === znodes || znodes === 1
       ? ''
       : `, of which ${missing} ${missing === 1 ? 'is' : 'are'} still missing`;
-  return `began with ${markWords(first)}, and removed ${removedWords(deletion)}${rest}`;
+  return `began with ${formatTimedZxid(first)}, and removed ${formatRemovedZnodes(deletion)}${rest}`;
 }
 
-export function removedWords({ znodes, path }: Deletion): string {
+export function formatRemovedZnodes({ znodes, path }: Deletion): string {
   return `${countWords(znodes, 'znode')} (${znodes === 1 ? '' : 'first '}${path})`;
 }
 
@@ -99,7 +101,7 @@ export function removedWords({ znodes, path }: Deletion): string {
 async function isBeginningLogged(
   disks: readonly DiskFiles[],
   steps: readonly SubtreeStep[],
-  gap: TransactionMark,
+  gap: TimedZxid,
   first: Deletion['first'],
 ): Promise<boolean> {
   if (

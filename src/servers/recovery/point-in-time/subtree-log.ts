@@ -5,7 +5,7 @@
 
 import { type DiskFile, type DiskFiles, newestFirst } from '../../storage/disk/disk-files.js';
 import { ByteWindow } from '../../storage/formats/byte-window.js';
-import { forEachRecord, markIn, sessionIn, type TransactionMark } from '../../storage/formats/log-format.js';
+import { forEachRecord, timedZxidIn, sessionIn, type TimedZxid } from '../../storage/formats/log-format.js';
 import { operationsIn } from '../../storage/formats/transaction-format.js';
 import { unknownBecause } from '../../storage/disk/read-disk.js';
 import { canFollow } from '../../storage/disk/transaction-chain.js';
@@ -13,7 +13,7 @@ import type { SubtreeStep } from '../../storage/tree/group-deletions.js';
 
 /** Transactions of which none is missing. */
 interface LoggedRange {
-  readonly first: TransactionMark;
+  readonly first: TimedZxid;
   readonly last: bigint;
 }
 
@@ -81,10 +81,10 @@ function joined(known: SubtreeLog, further: SubtreeLog): SubtreeLog {
 
 async function readLog({ open }: DiskFiles, file: DiskFile, top: string): Promise<SubtreeLog> {
   const steps: SubtreeStep[] = [];
-  const ranges: { readonly first: TransactionMark; last: bigint }[] = [];
+  const ranges: { readonly first: TimedZxid; last: bigint }[] = [];
   const below = top === '/' ? top : `${top}/`;
   await forEachRecord(new ByteWindow(open(file, 'all')), (content) => {
-    const mark = markIn(content);
+    const mark = timedZxidIn(content);
     const range = ranges.at(-1);
     if (mark.zxid <= (range?.last ?? 0n)) return;
     if (range !== undefined && canFollow(range.last, mark.zxid)) range.last = mark.zxid;

@@ -6,7 +6,7 @@ import type { DiskFiles } from '../../storage/disk/disk-files.js';
 import { readTree } from '../../storage/tree/read-tree.js';
 
 /** `has 40 znodes below it`, or `does not exist`. Never throws because of a host or a file. */
-export async function subtreeSizeWords(
+export async function formatSubtreeSize(
   open: DiskFiles['open'],
   { needed }: DiskContent,
   top: string,

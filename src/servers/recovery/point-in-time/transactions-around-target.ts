@@ -11,7 +11,7 @@ const searched = 1000n;
 const maxPathLength = 300;
 
 /** Shows the two neighbours of the cut, and apart from them only writes. Throws as `open` does. */
-export async function aroundCut(
+export async function transactionsAroundTarget(
   disk: DiskFiles,
   cut: bigint,
   ownNode: string,

@@ -2,23 +2,23 @@ import { expect, test } from 'vitest';
 import { dataFolderWith, type Files, logOf } from '../../../../test/support/zookeeper/history-files.js';
 import { change, secretValue, snapshotWith } from '../../../../test/support/zookeeper/tree-files.js';
 import type { PastMoment } from '../../../planner/recovery/recovery.js';
-import { broughtDisk } from '../../backup/open/local-backup.js';
+import { openLocalBackup } from '../../backup/open/local-backup.js';
 import type { DiskFiles } from '../../storage/disk/disk-files.js';
 import { readDisk } from '../../storage/disk/read-disk.js';
-import { cutDisk } from './truncate-disk.js';
+import { truncateDisk } from './truncate-disk.js';
 import { findDeletion } from './find-deletion.js';
 
 async function cut(files: Files, moment: PastMoment) {
-  const disk = await broughtDisk(dataFolderWith(files), new AbortController().signal);
+  const disk = await openLocalBackup(dataFolderWith(files), new AbortController().signal);
   if (disk.kind === 'unknown') throw new Error(disk.reason);
   const options = {
     read: (part: DiskFiles) => readDisk(part, { transfer: 'as-needed' }),
     acceptsDamage: false,
     ownNode: '/succession',
   };
-  if (moment.kind !== 'deletion') return cutDisk(disk, moment, options);
+  if (moment.kind !== 'deletion') return truncateDisk(disk, moment, options);
   const place = await findDeletion([disk], moment.path);
-  return place.kind === 'found' ? cutDisk(disk, { ...moment, place }, options) : place;
+  return place.kind === 'found' ? truncateDisk(disk, { ...moment, place }, options) : place;
 }
 
 const before = (zxid: number) => ({ kind: 'zxid', zxid: `0x${zxid.toString(16)}` }) as const;

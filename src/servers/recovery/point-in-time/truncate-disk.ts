@@ -4,26 +4,26 @@ import { isUsable } from '../../../planner/recovery/choose-disk.js';
 import type { Cut, LastTransaction, PastMoment } from '../../../planner/recovery/recovery.js';
 import type { DiskContent } from '../../storage/disk/disk-content.js';
 import { type DiskFiles, zxidText, newestFirst } from '../../storage/disk/disk-files.js';
-import type { TransactionMark } from '../../storage/formats/log-format.js';
-import { firstLogged, markWords } from '../../storage/disk/log-records.js';
+import type { TimedZxid } from '../../storage/formats/log-format.js';
+import { firstLogged, formatTimedZxid } from '../../storage/disk/log-records.js';
 import type { DiskReading } from '../../storage/disk/read-disk.js';
 import { canFollow, counterOf, isFirstOfAll } from '../../storage/disk/transaction-chain.js';
-import { aroundCut } from './transactions-around-target.js';
-import type { CutPlace, CutMiss, FoundPlace } from './truncation-point.js';
+import { transactionsAroundTarget } from './transactions-around-target.js';
+import type { TruncationPoint, TargetNotFound, FoundTruncationPoint } from './truncation-point.js';
 import { diskBefore } from '../../storage/disk/disk-before-zxid.js';
 import { findTime } from './find-time.js';
 import { snapshotSpan } from './snapshot-span.js';
 
-export interface CutDisk extends FoundPlace {
+export interface TruncatedDisk extends FoundTruncationPoint {
   readonly cut: Cut;
   /** What is left of the disk. */
   readonly content: DiskContent;
 }
 
 /** A deletion comes with its place, because that is searched on all disks together. */
-export type WantedCut =
+export type RecoveryTarget =
   | Exclude<PastMoment, { readonly kind: 'deletion' }>
-  | { readonly kind: 'deletion'; readonly path: string; readonly place: FoundPlace };
+  | { readonly kind: 'deletion'; readonly path: string; readonly place: FoundTruncationPoint };
 
 /** `read` judges a part of the disk. `acceptsDamage`: logs count even if nothing shows how they began. */
 interface CutOptions {
@@ -34,11 +34,11 @@ interface CutOptions {
 }
 
 /** Read-only. Throws as `open` does. */
-export async function cutDisk(
+export async function truncateDisk(
   disk: DiskFiles,
-  wanted: WantedCut,
+  wanted: RecoveryTarget,
   { read, acceptsDamage, ownNode }: CutOptions,
-): Promise<CutDisk | CutMiss> {
+): Promise<TruncatedDisk | TargetNotFound> {
   const place = await placeOf(disk, wanted);
   if (place.kind === 'miss') return place;
   const { zxid } = place;
@@ -47,7 +47,7 @@ export async function cutDisk(
   if (content.kind === 'unknown') return { kind: 'miss', reason: content.reason };
   if (!isUsable(content.disk) || (start === null && content.epochChanges[0]?.after === 0n && !acceptsDamage))
     return outOfReach(disk, zxid);
-  const around = await aroundCut(disk, zxid, ownNode);
+  const around = await transactionsAroundTarget(disk, zxid, ownNode);
   const moment = wanted.kind === 'deletion' ? { kind: wanted.kind, path: wanted.path } : wanted;
   const cut = { moment, snapshot: start === null ? null : zxidText(start), ...around };
   const { last } = content.disk;
@@ -65,7 +65,7 @@ export async function cutDisk(
   return { ...place, doubt, cut, content };
 }
 
-function placeOf(disk: DiskFiles, moment: WantedCut): CutPlace | Promise<CutPlace> {
+function placeOf(disk: DiskFiles, moment: RecoveryTarget): TruncationPoint | Promise<TruncationPoint> {
   switch (moment.kind) {
     case 'zxid':
       return { kind: 'found', zxid: BigInt(moment.zxid), notes: [], doubt: null };
@@ -112,7 +112,7 @@ function endsAtCut(
 }
 
 /** `gapAfter`: the last logged transaction before the cut, if the disk reaches earlier moments. */
-async function outOfReach(disk: DiskFiles, cut: bigint, gapAfter = 0n): Promise<CutMiss> {
+async function outOfReach(disk: DiskFiles, cut: bigint, gapAfter = 0n): Promise<TargetNotFound> {
   const earliest = await earliestState(disk, cut);
   const cause =
     gapAfter === 0n
@@ -122,13 +122,13 @@ async function outOfReach(disk: DiskFiles, cut: bigint, gapAfter = 0n): Promise<
   return {
     kind: 'miss',
     reason: earliest
-      ? `${cause}. ${then} is after transaction ${markWords(earliest)}: --before ${zxidText(earliest.zxid + 1n)}`
+      ? `${cause}. ${then} is after transaction ${formatTimedZxid(earliest)}: --before ${zxidText(earliest.zxid + 1n)}`
       : `${cause}: no logged transaction follows a finished snapshot`,
   };
 }
 
 /** The first transaction from `cut` on, after which the files can give the tree. */
-async function earliestState(disk: DiskFiles, cut: bigint): Promise<TransactionMark | undefined> {
+async function earliestState(disk: DiskFiles, cut: bigint): Promise<TimedZxid | undefined> {
   const first = await firstLogged(disk, 0n);
   if (first !== undefined && isFirstOfAll(first.zxid) && first.zxid >= cut) return first;
   const snapshots = newestFirst(disk.listing.files, 'snapshot').toReversed();

@@ -1,8 +1,8 @@
 // Where the logs of a disk are cut.
 
-export type CutPlace = FoundPlace | CutMiss;
+export type TruncationPoint = FoundTruncationPoint | TargetNotFound;
 
-export interface FoundPlace {
+export interface FoundTruncationPoint {
   readonly kind: 'found';
   /** The first transaction that is given up. */
   readonly zxid: bigint;
@@ -13,7 +13,7 @@ export interface FoundPlace {
 }
 
 /** The disk has no such place. `reason` is a clause. */
-export interface CutMiss {
+export interface TargetNotFound {
   readonly kind: 'miss';
   readonly reason: string;
 }

@@ -6,10 +6,16 @@ import { compareVersions, needsSnapshotSince } from '../../../model/change/upgra
 import type { Address } from '../../../model/ensemble.js';
 import { partBytes, type DiskContent } from '../../storage/disk/disk-content.js';
 import { type DiskFile, sizeOf } from '../../storage/disk/disk-files.js';
-import { lackingSpace, spaceRemedy, lackWords, logBlockBytes, type SpaceUse } from '../../host/free-space.js';
+import {
+  lackingSpace,
+  spaceRemedy,
+  formatLackOfSpace,
+  logBlockBytes,
+  type SpaceUse,
+} from '../../host/free-space.js';
 import { largeTransaction, causesBeyondData } from '../../checks/logs/known-messages.js';
 import { transactionLimit, largeTransactionRemedy } from '../../checks/data/large-transactions.js';
-import type { SiteHosts } from '../../host/cluster-spec.js';
+import type { ClusterClient } from '../../host/cluster-spec.js';
 import { settingsIn } from '../../member/zoo-cfg/properties.js';
 import type { AnsweringHost } from './host-state.js';
 
@@ -60,14 +66,14 @@ export function checkSpace(
   return lackingSpace([...uses, ...further]).map((lack) =>
     hostFault(
       address,
-      lackWords(lack, 'the recovery needs'),
+      formatLackOfSpace(lack, 'the recovery needs'),
       `${spaceRemedy(lack.folder, place.backups)}. Do not delete files in version-2`,
     ),
   );
 }
 
 export function lacksSnapshot(
-  { cluster }: SiteHosts,
+  { cluster }: ClusterClient,
   { address }: AnsweringHost,
   zooCfg: string,
   { needed }: DiskContent,
@@ -83,7 +89,7 @@ export function lacksSnapshot(
 
 /** The errors in the log of a stopped server that would keep it down with these data too. */
 export function lastingCauses(
-  { cluster }: SiteHosts,
+  { cluster }: ClusterClient,
   {
     content: { longestBytes },
     ignoresLogs,

@@ -8,14 +8,14 @@ import type { ServiceObservation } from '../../../model/server-report.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import type { HostDisk } from '../../storage/disk/host-disk.js';
 import { spaceSchema, spaceLibrary } from '../../host/free-space.js';
-import { type HostReach, readServer, printed, type KnownHost } from '../../host/run-script.js';
+import { type HostClient, readServer, printed, type KnownHost } from '../../host/run-script.js';
 import { hostScript } from '../../member/host-script.js';
 import { type ObservedServer, observeHost } from '../../member/observe-host.js';
 import { serverView, type ServerView } from '../../host/cluster-spec.js';
 import { readOnHost, type ReadSource, type ReadingHosts } from '../source/read-sources.js';
 import { backupsLibrary } from '../../storage/copies/backup-folder.js';
 
-const readPlaceFile = shellFile(new URL('../shell/read-place.sh', import.meta.url));
+const readRecoveryStateFile = shellFile(new URL('../shell/read-recovery-state.sh', import.meta.url));
 
 /** The name of a run, or empty. It reaches scripts and printed commands. */
 const runOrNone = printed.text.pipe(z.string().regex(/^[\w.-]{0,100}$/));
@@ -56,14 +56,14 @@ export interface MissingHost {
 export type HostState = AnsweringHost | MissingHost;
 
 /** The marks of recoveries, the backups and the free space of a host. Read-only. */
-export function readPlace(
-  hosts: HostReach,
+export function readRecoveryState(
+  hosts: HostClient,
   view: ServerView,
 ): Promise<KnownHost<AnsweringHost['place']> | HostUnknown> {
   return readServer(
     hosts,
     view,
-    hostScript(view, spaceLibrary, backupsLibrary, readPlaceFile({})),
+    hostScript(view, spaceLibrary, backupsLibrary, readRecoveryStateFile({})),
     placeSchema,
   );
 }
@@ -81,7 +81,7 @@ export async function readHostState(
     observeHost(hosts, address),
     platform.observeService(address, hosts.signal),
     readOnHost(hosts, address, null),
-    readPlace(hosts, view),
+    readRecoveryState(hosts, view),
   ]);
   if (server.kind === 'unknown') {
     const isSilent = server.obstacle === 'no-answer' && service.port !== 'open';

@@ -7,7 +7,7 @@ import { printed, readServer } from '../../host/run-script.js';
 import { hostScript } from '../../member/host-script.js';
 import type { NextOptions } from '../../member/next-start/next-options.js';
 import { asServerLibrary, effectiveSettings } from '../../member/read-server.js';
-import type { SiteHosts } from '../../host/cluster-spec.js';
+import type { ClusterClient } from '../../host/cluster-spec.js';
 import type { LoadSettings } from '../../member/next-start/start-settings.js';
 import type { AnsweringHost } from './host-state.js';
 
@@ -30,7 +30,7 @@ const optionsSchema = z.object({ runs: printed.flag, options: lines, lastOptions
 
 /** `next`: what the files of its start would change. Never throws. */
 export async function readLoadSettings(
-  hosts: SiteHosts,
+  hosts: ClusterClient,
   { address, view, service, server }: TargetHost,
   next: NextOptions | undefined,
 ): Promise<LoadSettings> {
@@ -69,7 +69,7 @@ const flagsSchema = z.object({
 
 /** Without `-Xmx`, the heap depends on the version of Java and on the memory of the host or the container. Null: not known. Never throws. */
 export async function readHeap(
-  hosts: SiteHosts,
+  hosts: ClusterClient,
   { view }: TargetHost,
   { options }: LoadSettings,
 ): Promise<ServerHeap | null> {

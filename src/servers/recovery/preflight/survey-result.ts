@@ -24,7 +24,7 @@ import {
 } from '../recovery-request.js';
 import type { ExaminedTree } from './check-source-tree.js';
 import type { CheckedSource } from '../source/find-source.js';
-import { passedOverNote } from '../source/missing-transactions.js';
+import { missingTransactionsNote } from '../source/missing-transactions.js';
 import { formatList } from '../../../model/wording.js';
 
 type Refused = Extract<RecoveryRefusal, { readonly kind: 'refused' }>;
@@ -78,7 +78,7 @@ export function surveyResult(
     recovery,
     notes: [
       ...notes,
-      ...passedOver.map(passedOverNote),
+      ...passedOver.map(missingTransactionsNote),
       ...new Set([content, ...survivors.map((host) => host.content)].flatMap(laterFileNotes)),
       ...hints.map(hintNote),
     ],

@@ -1,8 +1,8 @@
 // What only the plan checks in a folder or an archive. The run copies what the operator has then confirmed.
 
 import { invariant } from '../../../model/invariant.js';
-import { fallWords } from '../../backup/create/znode-count-drop.js';
-import { readZnodeHistory } from '../../backup/open/find-znode-count-drop.js';
+import { formatZnodeDrop } from '../../backup/create/znode-count-drop.js';
+import { findZnodeCountDrop } from '../../backup/open/find-znode-count-drop.js';
 import { unknownBecause } from '../../storage/disk/read-disk.js';
 import { compareSnapshotDigest, withSnapshotDigest } from '../../storage/tree/snapshot-digest.js';
 import { readTree } from '../../storage/tree/read-tree.js';
@@ -11,7 +11,7 @@ import { type ReadingHosts, sourceFacts } from './read-sources.js';
 import { sourceRefusal, type SourceRefused, type SourceSearch } from './source-choices.js';
 
 /** The source as damaged if its digests differ, and with a note if its znodes have fallen. Any other source stays as it is. */
-export async function checkBrought(
+export async function checkLocalBackup(
   { say }: ReadingHosts,
   search: SourceSearch,
   found: FoundSource,
@@ -30,7 +30,7 @@ export async function checkBrought(
 }
 
 async function fallNotes({ content }: FoundSource, say: ReadingHosts['say']): Promise<readonly string[]> {
-  const history = await readZnodeHistory(content.at, content, say);
+  const history = await findZnodeCountDrop(content.at, content, say);
   if ('reason' in history) return unsearched(history.reason);
   // What is no large fall to an empty tree is none to any tree. That saves the count.
   if (history.fallTo(0) === null) return [];
@@ -39,7 +39,7 @@ async function fallNotes({ content }: FoundSource, say: ReadingHosts['say']): Pr
   const fall = history.fallTo(tree.znodes);
   if (fall === null) return [];
   return [
-    `In the source, ${fallWords(fall)}. This recovery keeps those deletions. To go back to before them, add --before ${fall.before}.`,
+    `In the source, ${formatZnodeDrop(fall)}. This recovery keeps those deletions. To go back to before them, add --before ${fall.before}.`,
   ];
 }
 

@@ -4,7 +4,7 @@ import { anew, early, lost, served } from '../../../../test/support/zookeeper/re
 import { recoveryHosts, survivorsWith } from '../../../../test/support/zookeeper/survivors.js';
 import type { Recovery } from '../../../planner/recovery/recovery.js';
 import { compareDisks, sourceAfterStop } from './compare-disks.js';
-import type { RecoverySite } from '../recovery-driver.js';
+import type { RecoveryDriver } from '../recovery-driver.js';
 
 const last = (counter: number) => ({ zxid: `0x10000000${counter}`, foundIn: 'log', at: 0 }) as const;
 const history = { transactions: [], oldest: null, firstOfAll: null, hasSnapshot: true };
@@ -61,7 +61,7 @@ async function afterStop(ofFirst: Files, ofSecond: Files, highestEpoch = 1) {
   const source = { kind: 'best-disk', ...agreed, host: 'zk1', last: last(7) } as const;
   const recovery = { source, survivors: ['zk1', 'zk2'], highestEpoch } as unknown as Recovery;
   const request = { clusterFile: 'c.yaml', gone: [], replacements: [], takesOver: [], source, overrides: [] };
-  return compareDisks({} as RecoverySite, recoveryHosts, recovery, request);
+  return compareDisks({} as RecoveryDriver, recoveryHosts, recovery, request);
 }
 
 test.each([

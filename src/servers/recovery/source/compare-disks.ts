@@ -20,14 +20,14 @@ import {
 import { pause } from '../../../remote/pause.js';
 import { sizeOf } from '../../storage/disk/disk-files.js';
 import { recoverCommandLine, type RecoveryRequest, withSource } from '../recovery-request.js';
-import { doubtWords } from './find-source.js';
+import { formatDiskDoubt } from './find-source.js';
 import type { RecoveryHosts } from '../run-on-hosts.js';
 import { readOnHost, sourceFacts } from './read-sources.js';
-import type { RecoverySite } from '../recovery-driver.js';
+import type { RecoveryDriver } from '../recovery-driver.js';
 
 /** Reads the backups that the run has just kept, so it also shows that they can be read. Read-only. */
 export async function compareDisks(
-  { commandPrefix }: RecoverySite,
+  { commandPrefix }: RecoveryDriver,
   hosts: RecoveryHosts,
   recovery: Recovery,
   request: RecoveryRequest,
@@ -122,7 +122,7 @@ export function sourceAfterStop(agreed: RecoverySource, disks: readonly StoppedD
   const source = { ...agreed, ...facts };
   if (agreed.kind === 'disk') return { kind: 'as-agreed', source };
   const choice = chooseDisk(disks);
-  if (choice.kind === 'in-doubt') return { kind: 'changed', message: doubtWords(choice) };
+  if (choice.kind === 'in-doubt') return { kind: 'changed', message: formatDiskDoubt(choice) };
   if (choice.kind === 'chosen' && choice.disk.last.zxid !== facts.last.zxid)
     return {
       kind: 'changed',

@@ -11,15 +11,15 @@ import type { BackupManifest } from '../../backup/create/manifest.js';
 import type { DiskContent } from '../../storage/disk/disk-content.js';
 import { zxidText, type DiskFiles, sizeOf } from '../../storage/disk/disk-files.js';
 import { unknownBecause, readingProgress, countingOpen } from '../../storage/disk/read-disk.js';
-import { cutDisk, type WantedCut } from '../point-in-time/truncate-disk.js';
+import { truncateDisk, type RecoveryTarget } from '../point-in-time/truncate-disk.js';
 import type { Deletion } from '../../storage/tree/group-deletions.js';
 import {
-  deletionWords,
+  formatDeletion,
   findDeletion,
   type OpenDeletion,
-  removedWords,
+  formatRemovedZnodes,
 } from '../point-in-time/find-deletion.js';
-import { subtreeSizeWords } from '../point-in-time/subtree-size.js';
+import { formatSubtreeSize } from '../point-in-time/subtree-size.js';
 import { type ReadSource, readOnce, sourceFacts, type ReadingHosts } from './read-sources.js';
 import { recoverCommandLine } from '../recovery-request.js';
 import {
@@ -55,13 +55,13 @@ interface Misses {
 type CutSource = FoundSource & { readonly whole: SourceCandidate };
 
 /** Read-only. */
-export async function findMoment(
+export async function findPointInTime(
   hosts: ReadingHosts,
   search: SourceSearch,
   candidates: readonly SourceCandidate[],
   before: PastMoment,
 ): Promise<FoundSource | SourceRefused> {
-  const cutAt = (wanted: WantedCut) => cutBestCandidate(hosts, search, candidates, wanted);
+  const cutAt = (wanted: RecoveryTarget) => cutBestCandidate(hosts, search, candidates, wanted);
   if (before.kind !== 'deletion') {
     const found = await cutAt(before);
     return found.kind === 'found' ? found : momentNotFound(search, candidates, before, found.lines);
@@ -91,7 +91,7 @@ async function cutBestCandidate(
   hosts: ReadingHosts,
   search: SourceSearch,
   candidates: readonly SourceCandidate[],
-  wanted: WantedCut,
+  wanted: RecoveryTarget,
 ): Promise<CutSource | Misses> {
   const options = {
     acceptsDamage: search.request.overrides.includes('--allow-damaged-source'),
@@ -101,7 +101,9 @@ async function cutBestCandidate(
   const [lesser, lines]: [CutSource[], string[]] = [[], []];
   for (const whole of candidates) {
     const { place } = whole;
-    const result = await cutDisk(searchedDisk(hosts, whole.content), wanted, options).catch(unknownBecause);
+    const result = await truncateDisk(searchedDisk(hosts, whole.content), wanted, options).catch(
+      unknownBecause,
+    );
     if (result.kind !== 'found') {
       lines.push(
         `${recoverySourceWords(place)}${result.kind === 'unknown' ? " can't be read" : ''}: ${result.reason}`,
@@ -130,8 +132,8 @@ async function sizeNote(path: string, { content, whole }: CutSource): Promise<st
   const { open } = whole.content.at;
   const isPresent = whole.place.kind === 'disk' && whole.content.damage === null;
   const end = isPresent ? 'Now' : `At the end of ${recoverySourceWords(whole.place)}`;
-  const last = await subtreeSizeWords(open, whole.content, path);
-  return `${end}, ${path} ${last}. At the cut, it ${await subtreeSizeWords(open, content, path)}.`;
+  const last = await formatSubtreeSize(open, whole.content, path);
+  return `${end}, ${path} ${last}. At the cut, it ${await formatSubtreeSize(open, content, path)}.`;
 }
 
 /** For each one, the files are read up to its cut. */
@@ -144,7 +146,7 @@ async function deletionNotChosen(
   search: SourceSearch,
   path: string,
   { kind, candidates, limits }: OpenDeletion,
-  cutAt: (wanted: WantedCut) => Promise<CutSource | Misses>,
+  cutAt: (wanted: RecoveryTarget) => Promise<CutSource | Misses>,
 ): Promise<SourceRefused> {
   const { request } = search;
   // A mistake in many small parts begins with the earliest one.
@@ -157,12 +159,12 @@ async function deletionNotChosen(
   for (const deletion of [...shown].toSorted(byTime)) {
     const before = { kind: 'zxid', zxid: zxidText(deletion.first.zxid) } as const;
     const found = await cutAt(before);
-    const words = `a deletion ${deletionWords(deletion)}`;
+    const words = `a deletion ${formatDeletion(deletion)}`;
     seen.push(found.kind === 'found' ? words : `${words}. It can't be undone from ${found.lines.join('; ')}`);
     if (found.kind === 'found')
       commands.push({
         command: recoverCommandLine({ ...request, source: { ...request.source, before } }),
-        purpose: `go back to before the deletion of ${removedWords(deletion)}`,
+        purpose: `go back to before the deletion of ${formatRemovedZnodes(deletion)}`,
       });
   }
   const further = candidates.length - shown.size;

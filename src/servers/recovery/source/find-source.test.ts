@@ -180,9 +180,9 @@ test.each([
   ['the first member without a doubt', 'zk1', standalone, 'disk zk2 0x14f'],
   ['whole files with a doubt before damaged ones', 'zk2', withGap, 'disk zk2 0x14f'],
 ])('a moment comes from %s', async (_, doubted, files, expected) => {
-  const { cutDisk } = cuts;
-  const spy = vi.spyOn(cuts, 'cutDisk').mockImplementation(async (disk, ...rest) => ({
-    ...(await cutDisk(disk, ...rest)),
+  const { truncateDisk } = cuts;
+  const spy = vi.spyOn(cuts, 'truncateDisk').mockImplementation(async (disk, ...rest) => ({
+    ...(await truncateDisk(disk, ...rest)),
     doubt: disk.name === doubted ? 'Other logs can show a better place.' : null,
   }));
   onTestFinished(() => spy.mockRestore());

@@ -7,15 +7,15 @@ import { chooseDisk, type DiskChoice, rankedDisks } from '../../../planner/recov
 import type { Damage, Disk } from '../../../planner/recovery/recovery.js';
 import { recoverySourceWords, transactionWords } from '../../../planner/recovery/recovery-wording.js';
 import type { BackupManifest } from '../../backup/create/manifest.js';
-import { broughtDisk } from '../../backup/open/local-backup.js';
+import { openLocalBackup } from '../../backup/open/local-backup.js';
 import { strayRemedy } from '../../storage/disk/disk-content.js';
-import { checkBrought } from './check-local-backup.js';
-import { type FoundSource, type SourceCandidate, findMoment } from './find-point-in-time.js';
+import { checkLocalBackup } from './check-local-backup.js';
+import { type FoundSource, type SourceCandidate, findPointInTime } from './find-point-in-time.js';
 import type { AnsweringHost } from '../preflight/host-state.js';
 import { whyUnloadable } from '../preflight/later-version.js';
 import { recoverCommandLine, type WantedSource, beforeZxid } from '../recovery-request.js';
 import { type ReadingHosts, readOnHost, sourceFacts, readOnce } from './read-sources.js';
-import { findPassedOver, type PassedOver, holderWords } from './missing-transactions.js';
+import { findMissingTransactions, type MissingTransactions, formatHolder } from './missing-transactions.js';
 import {
   sourceOptions,
   type SourceRefused,
@@ -32,7 +32,7 @@ type Candidates = readonly [SourceCandidate, ...SourceCandidate[]];
 
 /** The source, and what other disks have beyond it. */
 export type CheckedSource = FoundSource & {
-  readonly passedOver: readonly PassedOver[];
+  readonly passedOver: readonly MissingTransactions[];
   readonly manifest: BackupManifest | null;
 };
 
@@ -47,8 +47,8 @@ export async function findSource(
   const read =
     before === undefined
       ? latestData(search, candidates)
-      : await findMoment(hosts, search, candidates, before);
-  const found = read.kind === 'found' ? await checkBrought(hosts, search, read) : read;
+      : await findPointInTime(hosts, search, candidates, before);
+  const found = read.kind === 'found' ? await checkLocalBackup(hosts, search, read) : read;
   if (found.kind !== 'found') return found;
   const { source } = found;
   if (source.integrity?.kind === 'damaged' && !search.request.overrides.includes('--allow-damaged-source'))
@@ -65,15 +65,15 @@ export async function findSource(
       ['restore it to servers with the version that has written it'],
       [],
     );
-  const passedOver = await findPassedOver(hosts, source, search.survivors);
+  const passedOver = await findMissingTransactions(hosts, source, search.survivors);
   const rival = passedOver.find(({ kind }) => kind === 'other-history');
   if (source.kind !== 'best-disk' || rival === undefined) return { ...found, passedOver, manifest };
-  const message = `the disk of ${source.host} ranks first, but ${holderWords(rival)} has another history: ${rival.reason}. So you must choose the disk`;
+  const message = `the disk of ${source.host} ranks first, but ${formatHolder(rival)} has another history: ${rival.reason}. So you must choose the disk`;
   const older = passedOver.flatMap((passed) => {
     const part = { host: passed.host, before: beforeZxid(passed.before) };
     if (passed.backup !== null)
       return [
-        sourceOption(search, { kind: 'backup', run: passed.backup, ...part }, `use ${holderWords(passed)}`),
+        sourceOption(search, { kind: 'backup', run: passed.backup, ...part }, `use ${formatHolder(passed)}`),
       ];
     return passed.before === null
       ? []
@@ -154,7 +154,7 @@ async function findCandidates(
       return findBackup(hosts, search, source);
     case 'folder':
     case 'file':
-      return findBrought(hosts, search, source.path);
+      return findLocalBackup(hosts, search, source.path);
   }
 }
 
@@ -203,7 +203,8 @@ function bestDisk(search: SourceSearch): Candidates | SourceRefused {
     return sourceRefusal(search, message, [askMount], sourceOptions(search));
   }
   const choice = chooseDisk(survivors.map(({ content }) => content));
-  if (choice.kind === 'in-doubt') return sourceRefusal(search, doubtWords(choice), [], sourceOptions(search));
+  if (choice.kind === 'in-doubt')
+    return sourceRefusal(search, formatDiskDoubt(choice), [], sourceOptions(search));
   const best = survivors.find(({ address }) => choice.kind === 'chosen' && address === choice.disk.host);
   if (best === undefined)
     return sourceRefusal(
@@ -228,7 +229,7 @@ function withoutLogs({ members, survivors }: SourceSearch): AnsweringHost | unde
 }
 
 /** Why Succession does not choose between two disks. */
-export function doubtWords({
+export function formatDiskDoubt({
   best,
   rival,
   sign,
@@ -300,15 +301,21 @@ async function findBackup(
   const options = rankedDisks(disks).map((disk) =>
     sourceOption(search, { kind: 'backup', run, host: disk.host }, `use the backup on ${disk.host}`),
   );
-  return sourceRefusal(search, `in the backups of run ${run}, ${doubtWords(choice)}`, [], options, disks);
+  return sourceRefusal(
+    search,
+    `in the backups of run ${run}, ${formatDiskDoubt(choice)}`,
+    [],
+    options,
+    disks,
+  );
 }
 
-async function findBrought(
+async function findLocalBackup(
   { signal, say }: ReadingHosts,
   search: SourceSearch,
   path: string,
 ): Promise<Candidates | SourceRefused> {
-  const disk = await broughtDisk(path, signal, say);
+  const disk = await openLocalBackup(path, signal, say);
   if (disk.kind === 'unknown') return sourceRefusal(search, disk.reason, [disk.remedy], []);
   const content = await readOnce(disk, say);
   if (content.kind === 'unknown')

@@ -15,10 +15,10 @@ import { backupSubfolder } from '../../storage/copies/backup-folder.js';
 import { diskOwnerOf } from '../../storage/disk-access.js';
 import { compact } from '../../../model/compact.js';
 import { type NotContained, notContained } from '../../storage/history/comparison-result.js';
-import type { SiteHosts } from '../../host/cluster-spec.js';
+import type { ClusterClient } from '../../host/cluster-spec.js';
 import type { AnsweringHost } from '../preflight/host-state.js';
 
-export interface PassedOver extends NotContained {
+export interface MissingTransactions extends NotContained {
   readonly host: Address;
   /** The name of a backup on `host`. Null: its disk. */
   readonly backup: string | null;
@@ -28,16 +28,16 @@ export interface PassedOver extends NotContained {
 const maxReadBytes = 256 * 1024 ** 2;
 
 /** Read-only; never throws because of a host. */
-export async function findPassedOver(
-  hosts: SiteHosts,
+export async function findMissingTransactions(
+  hosts: ClusterClient,
   source: RecoverySource,
   survivors: readonly AnsweringHost[],
-): Promise<readonly PassedOver[]> {
+): Promise<readonly MissingTransactions[]> {
   const usable = survivors.filter(({ content }) => isUsable(content.disk));
   const isPresentDisk =
     (source.kind === 'disk' || source.kind === 'best-disk') && source.before === undefined;
   const chosen = isPresentDisk ? usable.find(({ address }) => address === source.host) : undefined;
-  const ofDisks = survivors.map(async (survivor): Promise<readonly PassedOver[]> => {
+  const ofDisks = survivors.map(async (survivor): Promise<readonly MissingTransactions[]> => {
     const disk = survivor.content.at;
     // Otherwise the question is only whether its own older logs lead to the tree of the others.
     const isRival = chosen !== undefined && chosen !== survivor;
@@ -65,7 +65,7 @@ export async function findPassedOver(
 
 /** `epoch`: the one that follows their last transaction. With 0, a later transaction than theirs gets no answer. */
 function historyOn(
-  { cluster }: SiteHosts,
+  { cluster }: ClusterClient,
   holders: readonly AnsweringHost[],
   epoch: number,
 ): HistoryQuestion['served'] {
@@ -84,17 +84,17 @@ function historyOn(
 
 /** Reads each backup on one host. */
 async function passedOverBackups(
-  hosts: SiteHosts,
+  hosts: ClusterClient,
   chosen: AnsweringHost,
   survivors: readonly AnsweringHost[],
-): Promise<readonly PassedOver[]> {
+): Promise<readonly MissingTransactions[]> {
   const holders = new Map(
     survivors.flatMap(({ content, view }) =>
       content.at.backups.flatMap(({ name, givenUp }) => (givenUp === null ? [[name, view] as const] : [])),
     ),
   );
   const served = historyOn(hosts, [chosen], maxRecoveryEpoch);
-  const found: PassedOver[] = [];
+  const found: MissingTransactions[] = [];
   for (const [backup, view] of holders) {
     const disk = await hostDisk(hosts, diskOwnerOf(view), backupSubfolder(backup));
     if (disk.kind === 'listed' && isFromBeforeRecovery(disk, chosen.content.at)) continue;
@@ -109,12 +109,12 @@ async function passedOverBackups(
 }
 
 /** `zk1`, `the backup RUN on zk1`. */
-export function holderWords({ host, backup }: PassedOver): string {
+export function formatHolder({ host, backup }: MissingTransactions): string {
   return backup === null ? host : `the backup ${backup} on ${host}`;
 }
 
 /** A sentence for the plan. */
-export function passedOverNote(passed: PassedOver): string {
+export function missingTransactionsNote(passed: MissingTransactions): string {
   const { host, backup, kind, reason, before } = passed;
   const options = compact([
     backup !== null && `--from-backup ${backup}`,
@@ -122,5 +122,5 @@ export function passedOverNote(passed: PassedOver): string {
     before !== null && `--before ${before}`,
   ]);
   const has = kind === 'other-history' ? 'has another history' : 'can have further writes';
-  return `Not recovered: ${holderWords(passed)} ${has}${before === null ? '' : ' in its older logs'}: ${reason}. The source for these data is ${options.join(' ')}.`;
+  return `Not recovered: ${formatHolder(passed)} ${has}${before === null ? '' : ' in its older logs'}: ${reason}. The source for these data is ${options.join(' ')}.`;
 }

@@ -6,21 +6,21 @@ import { newestFirst } from '../../storage/disk/disk-files.js';
 import { hostDisk } from '../../storage/disk/host-disk.js';
 import { diskOwnerOf } from '../../storage/disk-access.js';
 import { knownServer } from '../../host/cluster-spec.js';
-import type { SiteWork, RecoverySite } from '../recovery-driver.js';
+import type { RecoveryContext, RecoveryDriver } from '../recovery-driver.js';
 
 /** Null if the source has its snapshot. Also if it neither serves nor can be read, as a stopped pod: the copy then checks it. Read-only. */
 export async function purgedSource(
-  site: RecoverySite,
-  { hosts, recovery: { source } }: SiteWork,
+  driver: RecoveryDriver,
+  { hosts, recovery: { source } }: RecoveryContext,
 ): Promise<Outcome | null> {
   const snapshot = source.cut?.snapshot ?? null;
-  if (site.copiesEarly || source.kind !== 'disk' || snapshot === null) return null;
+  if (driver.copiesEarly || source.kind !== 'disk' || snapshot === null) return null;
   const disk = await hostDisk(
-    { ...hosts, transport: site.transport },
-    diskOwnerOf(knownServer(site.cluster, source.host)),
+    { ...hosts, transport: driver.transport },
+    diskOwnerOf(knownServer(driver.cluster, source.host)),
   );
   if (disk.kind === 'unknown') {
-    const { mode } = await site.platform.observeService(source.host, hosts.signal);
+    const { mode } = await driver.platform.observeService(source.host, hosts.signal);
     const reason = `${source.host} serves, but its snapshots can't be listed: ${disk.reason}`;
     return mode === null ? null : failed(reason, `let commands reach ${source.host}`);
   }

@@ -10,10 +10,10 @@ import { type DiskUnknown, readDisk, unknownBecause } from '../../storage/disk/r
 import { diskOwnerOf } from '../../storage/disk-access.js';
 import { backupSubfolder } from '../../storage/copies/backup-folder.js';
 import { diskBefore } from '../../storage/disk/disk-before-zxid.js';
-import { type SiteHosts, knownServer } from '../../host/cluster-spec.js';
+import { type ClusterClient, knownServer } from '../../host/cluster-spec.js';
 
 /** The hosts, and where the progress of a long reading goes. */
-export interface ReadingHosts extends SiteHosts {
+export interface ReadingHosts extends ClusterClient {
   readonly say: (text: string) => void;
 }
 

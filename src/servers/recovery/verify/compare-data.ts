@@ -10,13 +10,13 @@ import { formatList } from '../../../model/wording.js';
 import type { RecoveryChoice } from '../../../planner/recovery/recovery.js';
 import { comparisonWords } from '../../../planner/recovery/recovery-wording.js';
 import { compareWithSource } from './compare-source.js';
-import type { RecoverySite } from '../recovery-driver.js';
+import type { RecoveryDriver } from '../recovery-driver.js';
 
 const pollMs = 250;
 
 /** The gate has waited only for the voters. This waits up to `limitMs` for the observers too. Read-only. */
 export async function compareRecoveredData(
-  { cluster, transport, platform }: RecoverySite,
+  { cluster, transport, platform }: RecoveryDriver,
   choice: RecoveryChoice,
   servers: readonly Address[],
   limitMs: number,

@@ -9,7 +9,7 @@ import { hostDisk } from '../../storage/disk/host-disk.js';
 import { firstRunAfter } from '../../storage/disk/last-transaction.js';
 import { unknownBecause } from '../../storage/disk/read-disk.js';
 import { diskOwnerOf } from '../../storage/disk-access.js';
-import { knownServer, type SiteHosts } from '../../host/cluster-spec.js';
+import { knownServer, type ClusterClient } from '../../host/cluster-spec.js';
 import { clearingZxid } from '../copy/clear-config-znode.js';
 
 /** The digest of the tree that the servers must load. Null: it is not known. */
@@ -22,7 +22,7 @@ export function expectedDigest(
 
 /** `services`: the recovered servers, which all serve. Read-only. */
 export async function compareWithSource(
-  hosts: SiteHosts,
+  hosts: ClusterClient,
   choice: RecoveryChoice,
   outputs: Pick<TaskOutputs, 'endedSessions'>,
   services: readonly ServiceObservation[],
@@ -44,7 +44,7 @@ export async function compareWithSource(
 
 /** The digest of the leader's tree before any write. The first new transaction has it, if that only opens a session. */
 async function firstDigestOn(
-  hosts: SiteHosts,
+  hosts: ClusterClient,
   leader: string,
   last: bigint,
   epoch: number,

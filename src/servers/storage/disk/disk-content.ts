@@ -19,7 +19,7 @@ import {
   type EpochChange,
   type FilePart,
   followChain,
-  missingWords,
+  formatMissingZxids,
   piecesOf,
   type ScannedLog,
 } from './transaction-chain.js';
@@ -182,23 +182,23 @@ function damageOf(evidence: Evidence): Damage | null {
     (start === undefined ? 'there is no snapshot' : undefined);
   const isUnreadable = flaw?.kind === 'unreadable' || invalid?.scan?.kind === 'unreadable';
   if (resumesAt !== null)
-    return damage(isUnreadable ? 'unreadable' : 'gap', cause, missingWords(reached, resumesAt));
-  const lacking = newest > reached ? missingWords(reached, newest + 1n) : undefined;
+    return damage(isUnreadable ? 'unreadable' : 'gap', cause, formatMissingZxids(reached, resumesAt));
+  const lacking = newest > reached ? formatMissingZxids(reached, newest + 1n) : undefined;
   if (isUnreadable) return damage('unreadable', cause, lacking);
   if (flaw !== null) {
     const unknown = `any transactions after ${zxidText(reached)} are missing`;
     return damage(flaw.kind === 'cut' ? 'short' : 'gap', flaw.words, lacking ?? unknown);
   }
   if (lacking !== undefined) return damage('short', cause, lacking);
-  const doubt = doubtWords(evidence);
+  const doubt = formatDiskDoubt(evidence);
   return doubt === null ? null : damage('unproved', doubt);
 }
 
 /** Why valid files can still lack transactions. */
-function doubtWords(evidence: Evidence): string | null {
+function formatDiskDoubt(evidence: Evidence): string | null {
   const { start, chain } = evidence;
   const strays = laterStrays(evidence);
-  if (strays.length > 0) return strayWords(strays);
+  if (strays.length > 0) return formatStrayFile(strays);
   const doubt = chain.epochChanges.find(
     ({ after, digests }) => digests === 'differ' || (after === 0n && start === undefined),
   );
@@ -216,7 +216,7 @@ function laterStrays({ listing, chain }: Evidence): readonly string[] {
 
 export const strayRemedy = 'give that file its former name, format and folder';
 
-export function strayWords(paths: readonly string[]): string {
+export function formatStrayFile(paths: readonly string[]): string {
   return `${formatList(paths)} can have later transactions, but no server writes a file with that name or in that folder`;
 }
 

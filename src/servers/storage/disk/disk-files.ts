@@ -3,10 +3,10 @@
 import {
   type LogScan,
   logHeader,
-  markIn,
+  timedZxidIn,
   recordPrefixBytes,
   transactionHeaderBytes,
-  type TransactionMark,
+  type TimedZxid,
 } from '../formats/log-format.js';
 import type { SnapshotScan } from '../formats/snapshot-format.js';
 
@@ -86,7 +86,7 @@ export interface DiskListing {
   /** The folder of the logs, or links to logs, if they do not exist. */
   readonly absentLogs: readonly string[];
   /** The first transactions of the oldest log and of the newest ones. */
-  readonly logStarts: readonly TransactionMark[];
+  readonly logStarts: readonly TimedZxid[];
   /** The numbers in these two files, or 0. */
   readonly currentEpoch: number;
   readonly acceptedEpoch: number;
@@ -105,9 +105,9 @@ export const listedLogStarts = 10;
 export const logStartBytes: number = logHeader.length + recordPrefixBytes + transactionHeaderBytes;
 
 /** The first transaction of a log with these first bytes. Empty if they do not fit its name. */
-export function logStartIn(name: string, bytes: Buffer): readonly TransactionMark[] {
+export function logStartIn(name: string, bytes: Buffer): readonly TimedZxid[] {
   if (bytes.length < logStartBytes) return [];
-  const mark = markIn(bytes.subarray(logHeader.length + recordPrefixBytes));
+  const mark = timedZxidIn(bytes.subarray(logHeader.length + recordPrefixBytes));
   return mark.zxid === parseFileName(name)?.zxid && mark.at > 0 ? [mark] : [];
 }
 

@@ -7,7 +7,7 @@
 import type { DiskContent } from './disk-content.js';
 import type { DiskFiles } from './disk-files.js';
 import { ByteWindow } from '../formats/byte-window.js';
-import { forEachRecord, markIn } from '../formats/log-format.js';
+import { forEachRecord, timedZxidIn } from '../formats/log-format.js';
 import { uncompressed } from '../formats/snapshot-format.js';
 import { type Counter, forEachZnode, type ZnodeChange, znodeChanges } from '../formats/znode-versions.js';
 import type { EpochChange, FilePart } from './transaction-chain.js';
@@ -121,7 +121,7 @@ async function forEachChange(
   for (const { file, from, to } of logs)
     await reading(open(file, { from, to }), (window) =>
       forEachRecord(window, (content) => {
-        const { zxid } = markIn(content);
+        const { zxid } = timedZxidIn(content);
         for (const change of znodeChanges(content)) visit(change, zxid);
       }),
     );

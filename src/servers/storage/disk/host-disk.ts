@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
-import { type HostReach, printed, readHost } from '../../host/run-script.js';
+import { type HostClient, printed, readHost } from '../../host/run-script.js';
 import { scanWithJava } from '../java/scan-data.js';
 import {
   type DiskFile,
@@ -20,7 +20,7 @@ import { bytesFromHost } from './stream-from-host.js';
 import type { DiskUnknown } from './read-disk.js';
 import { backupsLibrary } from '../copies/backup-folder.js';
 import { runNameSchema } from '../../../planner/recovery/recovery.js';
-import { givingWay } from '../../host/low-priority.js';
+import { atLowPriority } from '../../host/low-priority.js';
 
 const listDiskFile = shellFile(new URL('./shell/list-disk.sh', import.meta.url), [
   'subfolder',
@@ -100,7 +100,7 @@ function scanLimitMs(bytes: number): number {
 
 /** Read-only; never throws. `subfolder`: the folder of a backup below `dataDir`, or `.` for the server's own data. */
 export async function hostDisk(
-  hosts: HostReach,
+  hosts: HostClient,
   owner: DiskOwner,
   subfolder = '.',
 ): Promise<HostDisk | DiskUnknown> {
@@ -127,7 +127,7 @@ export async function hostDisk(
   const asServer = isOwn && answer.isRunning;
   const shellFor = (files: readonly DiskFile[]): DiskOwner => ({
     ...owner,
-    script: (...parts) => owner.script(givingWay(sizeOf(files)), asServer ? [] : 'pid=', parts),
+    script: (...parts) => owner.script(atLowPriority(sizeOf(files)), asServer ? [] : 'pid=', parts),
   });
   const pathForJava = asServer ? pathIn(owner.paths) : pathOf;
   return {

@@ -1,7 +1,7 @@
 // Looks at single transactions of a disk, without reading it to its end. They say nothing about those around them.
 
 import { type DiskFiles, newestFirst } from './disk-files.js';
-import { type RecordRun, scanLog, type TransactionMark } from '../formats/log-format.js';
+import { type RecordRun, scanLog, type TimedZxid } from '../formats/log-format.js';
 
 /** Most transactions are small. The second size is eight times ZooKeeper's default limit, `jute.maxbuffer`. */
 const tailSizes = [128 * 1024, 8 * 1024 ** 2] as const;
@@ -9,7 +9,7 @@ const tailSizes = [128 * 1024, 8 * 1024 ** 2] as const;
 const maxEmptyLogs = 10;
 
 /** The newest transaction in the logs. Null if they show none. Throws as `open` does. */
-export async function lastLogged({ listing, open }: DiskFiles): Promise<TransactionMark | null> {
+export async function lastLogged({ listing, open }: DiskFiles): Promise<TimedZxid | null> {
   for (const log of newestFirst(listing.files, 'log').slice(0, maxEmptyLogs))
     for (const last of tailSizes) {
       const { runs, contentEnd } = await scanLog(open(log, { last }), 1);

@@ -3,10 +3,10 @@
 import { transactionWords } from '../../../planner/recovery/recovery-wording.js';
 import { type DiskFile, type DiskFiles, logsAfter, zxidText } from './disk-files.js';
 import { ByteWindow } from '../formats/byte-window.js';
-import { forEachRecord, markIn, scanLog, type TransactionMark } from '../formats/log-format.js';
+import { forEachRecord, timedZxidIn, scanLog, type TimedZxid } from '../formats/log-format.js';
 
 /** A transaction in a log. `place`: that of its first byte in `file`. */
-export interface LogRecord extends TransactionMark {
+export interface LogRecord extends TimedZxid {
   readonly content: Buffer;
   readonly file: DiskFile;
   readonly place: number;
@@ -19,7 +19,7 @@ export async function visitRecords(
   visit: (record: LogRecord) => 'next' | 'stop',
 ): Promise<void> {
   for (const file of logsAfter(disk.listing.files, zxid)) {
-    const from = file.zxid < zxid ? await placeBefore(disk, file, zxid) : 0;
+    const from = file.zxid < zxid ? await offsetBefore(disk, file, zxid) : 0;
     const reading = { hasStopped: false };
     const chunks = async function* (): AsyncGenerator<Buffer> {
       for await (const chunk of disk.open(file, { from })) {
@@ -28,7 +28,7 @@ export async function visitRecords(
       }
     };
     await forEachRecord(new ByteWindow(chunks(), from), (content, place) => {
-      reading.hasStopped ||= visit({ ...markIn(content), content, file, place }) === 'stop';
+      reading.hasStopped ||= visit({ ...timedZxidIn(content), content, file, place }) === 'stop';
     });
     if (reading.hasStopped) return;
   }
@@ -54,7 +54,7 @@ const closeBytes = 4 * 1024 ** 2;
 const sampleBytes = 256 * 1024;
 
 /** The place of a record up to `zxid`, or 0, by bisection. A sample without a record only makes that place earlier. */
-async function placeBefore({ open }: DiskFiles, file: DiskFile, zxid: bigint): Promise<number> {
+async function offsetBefore({ open }: DiskFiles, file: DiskFile, zxid: bigint): Promise<number> {
   let [low, high] = [0, file.bytes];
   while (high - low > closeBytes) {
     const from = Math.floor((low + high) / 2);
@@ -66,6 +66,6 @@ async function placeBefore({ open }: DiskFiles, file: DiskFile, zxid: bigint): P
 }
 
 /** `0x300000064 from 2026-12-27 03:12:45 UTC`. */
-export function markWords({ zxid, at }: TransactionMark): string {
+export function formatTimedZxid({ zxid, at }: TimedZxid): string {
   return transactionWords({ zxid: zxidText(zxid), foundIn: 'log', at });
 }

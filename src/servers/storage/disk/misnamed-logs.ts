@@ -11,7 +11,7 @@ export const ignoresSuffixSince = '3.6.0';
  * The files such as `log.200000001.bak` that a start from this snapshot can read. If a log has the same zxid in its name,
  * the order in the folder decides which of the two comes first, or is the only one that the server reads.
  */
-export function suffixedLogs(
+export function misnamedLogs(
   {
     listing: { files, strayFiles },
     logFolder,

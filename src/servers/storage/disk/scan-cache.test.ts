@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { type RecentReadings, recentReadings } from './scan-cache.js';
+import { type ScanCache, scanCache } from './scan-cache.js';
 
 const disk = { address: 'zk1', paths: { data: '/data', log: '/log' } };
-const reading = { kind: 'read' } as Parameters<RecentReadings['remember']>[1];
+const reading = { kind: 'read' } as Parameters<ScanCache['remember']>[1];
 
 test('a reading counts once, for the same folders of the same member', () => {
-  const { remember, take } = recentReadings(() => 0);
+  const { remember, take } = scanCache(() => 0);
   remember(disk, reading);
   expect(take({ ...disk, address: 'zk2' })).toBeUndefined();
   expect(take({ ...disk, paths: { data: '/data', log: '/data' } })).toBeUndefined();
@@ -14,7 +14,7 @@ test('a reading counts once, for the same folders of the same member', () => {
 
 test('a reading does not count after a minute', () => {
   let nowMs = 0;
-  const { remember, take } = recentReadings(() => nowMs);
+  const { remember, take } = scanCache(() => nowMs);
   remember(disk, reading);
   nowMs = 60_000;
   expect(take(disk)).toBeUndefined();

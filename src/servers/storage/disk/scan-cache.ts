@@ -6,7 +6,7 @@ import type { DiskReading } from './read-disk.js';
 type Disk = Pick<DiskOwner, 'address' | 'paths'>;
 type Reading = DiskReading & { readonly kind: 'read' };
 
-export interface RecentReadings {
+export interface ScanCache {
   readonly remember: (disk: Disk, reading: Reading) => void;
   /** Each reading is given out once. Undefined: the caller must read the disk itself. */
   readonly take: (disk: Disk) => Reading | undefined;
@@ -15,7 +15,7 @@ export interface RecentReadings {
 /** A later backup reads the disk again: there can be a newer snapshot, which needs fewer logs. */
 const validMs = 60_000;
 
-export function recentReadings(elapsedMs = (): number => performance.now()): RecentReadings {
+export function scanCache(elapsedMs = (): number => performance.now()): ScanCache {
   const readings = new Map<string, { readonly reading: Reading; readonly atMs: number }>();
   return {
     remember: (disk, reading) => void readings.set(keyOf(disk), { reading, atMs: elapsedMs() }),

@@ -5,7 +5,7 @@ import { commandOutput } from '../../../remote/command-output.js';
 import { copyAttempts, type CopyPatience, isRefusal, usualPatience } from '../../../remote/copy-attempts.js';
 import { shellFile, type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import type { CommandResult } from '../../../remote/transport.js';
-import type { HostReach } from '../../host/run-script.js';
+import type { HostClient } from '../../host/run-script.js';
 import { hostLines } from '../../host/shell-libraries.js';
 import { checksumOf } from '../../host/posix-checksum.js';
 import { type ByteRange, DiskUnknownError, UnreadableFileError } from './disk-files.js';
@@ -31,7 +31,7 @@ const comparedBytes = 4096;
 
 /** Throws as `DiskFiles.open` does. `file`: the path on the host. */
 export async function* bytesFromHost(
-  { transport, signal }: HostReach,
+  { transport, signal }: HostClient,
   { dial, script }: { readonly dial: string; readonly script: (...parts: readonly ShellPart[]) => string },
   file: string,
   range: ByteRange,

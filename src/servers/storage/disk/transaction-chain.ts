@@ -8,7 +8,7 @@ import {
   recordFrameBytes,
   recordPrefixBytes,
   type RecordRun,
-  type TransactionMark,
+  type TimedZxid,
 } from '../formats/log-format.js';
 
 /** The bytes of a file that a server needs. Of a log, that is a range of records, without the header. */
@@ -39,7 +39,7 @@ export interface Chain {
   readonly reached: bigint;
   readonly digest: string | null;
   /** The transaction `reached`. Null if only the snapshot has it. */
-  readonly last: TransactionMark | null;
+  readonly last: TimedZxid | null;
   readonly parts: readonly FilePart[];
   readonly longestBytes: number;
   readonly epochChanges: readonly EpochChange[];
@@ -180,7 +180,7 @@ function endingOf(
 }
 
 /** `the transactions 0x100000005 to 0x100000009 are missing`. `next`: the first transaction after them. */
-export function missingWords(reached: bigint, next: bigint): string {
+export function formatMissingZxids(reached: bigint, next: bigint): string {
   if (next <= reached + 1n) return `the transactions after ${zxidText(reached)} can't be loaded`;
   if (reached >> 32n === next >> 32n)
     return `the transactions ${zxidText(reached + 1n)} to ${zxidText(next - 1n)} are missing`;

@@ -23,15 +23,15 @@ const digestBytes = 12;
 export const digestVersion = 2;
 
 /** `at`: the leader's time of the transaction, in ms since 1970. */
-export interface TransactionMark {
+export interface TimedZxid {
   readonly zxid: bigint;
   readonly at: number;
 }
 
 /** Valid records that follow each other in a log, each with the next zxid. */
 export interface RecordRun {
-  readonly first: TransactionMark;
-  readonly last: TransactionMark;
+  readonly first: TimedZxid;
+  readonly last: TimedZxid;
   /** The places of its first byte, and behind its last one. */
   readonly from: number;
   readonly to: number;
@@ -59,13 +59,13 @@ export interface LogScan extends LogEnd {
 /** The latest time that a `Date` can have. */
 const maxTimeMs = 8.64e15;
 
-export function transactionMark(zxid: bigint, time: bigint): TransactionMark {
+export function timedZxid(zxid: bigint, time: bigint): TimedZxid {
   return { zxid, at: Math.min(Math.max(Number(time), 0), maxTimeMs) };
 }
 
 /** The zxid and the time in the content of a record. */
-export function markIn(content: Buffer): TransactionMark {
-  return transactionMark(content.readBigInt64BE(12), content.readBigInt64BE(20));
+export function timedZxidIn(content: Buffer): TimedZxid {
+  return timedZxid(content.readBigInt64BE(12), content.readBigInt64BE(20));
 }
 
 /** The type in the content of a record: see `ZooDefs.OpCode`. */
@@ -88,7 +88,7 @@ export function transactionHeader({
   zxid,
   at,
   type,
-}: TransactionMark & { readonly session: bigint; readonly type: number }): Buffer {
+}: TimedZxid & { readonly session: bigint; readonly type: number }): Buffer {
   const header = Buffer.alloc(transactionHeaderBytes);
   header.writeBigInt64BE(session);
   header.writeBigInt64BE(zxid, 12);
@@ -124,7 +124,7 @@ export async function scanLog(
   const runs: RecordRun[] = [];
   const end = await forEachRecord(window, (content, from) => {
     visit?.(content);
-    const last = markIn(content);
+    const last = timedZxidIn(content);
     const about = { last, to: from + content.length + recordFrameBytes, digestAfter: digestIn(content) };
     const run = runs.at(-1);
     if (run?.to === from && run.last.zxid + 1n === last.zxid)

@@ -2,29 +2,29 @@
 // ask here. Read-only. docs/internals/decisions.md has the reasons.
 //
 // 1. A disk that is ahead of the leader has another history.
-// 2. The last transaction of each stretch of its logs must be in the logs of a serving member.
+// 2. The last transaction of each segment of its logs must be in the logs of a serving member.
 // 3. If the served history has skipped it, the skipped transactions decide: see skipped-writes.ts.
-// 4. The stretches must account for all other files: see snapshot-only-writes.ts.
+// 4. The segments must account for all other files: see snapshot-only-writes.ts.
 
 import { countWords } from '../../../model/wording.js';
 import { isEmptyTree } from '../disk/disk-content.js';
 import { type DiskFiles, newestFirst, zxidText } from '../disk/disk-files.js';
-import type { TransactionMark, RecordRun } from '../formats/log-format.js';
+import type { TimedZxid, RecordRun } from '../formats/log-format.js';
 import { lastLogged } from '../disk/last-transaction.js';
 import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
 import { counterOf } from '../disk/transaction-chain.js';
 import { findTransaction, type Skipped, mayBePurgedBefore } from './find-transaction.js';
-import type { ServedHistory } from './ensemble-history.js';
+import type { EnsembleHistory } from './ensemble-history.js';
 import { skippedWrites } from './skipped-writes.js';
-import { type LogOutline, outlineOf, type Stretch } from './log-segments.js';
-import { visitRecords, markWords } from '../disk/log-records.js';
-import { type HistoryAnswer, type NotContained, notContained } from './comparison-result.js';
-import { doubtsAboutOtherFiles } from './snapshot-only-writes.js';
+import { type LogOutline, outlineOf, type LogSegment } from './log-segments.js';
+import { visitRecords, formatTimedZxid } from '../disk/log-records.js';
+import { type HistoryComparison, type NotContained, notContained } from './comparison-result.js';
+import { checkFilesBesideLogs } from './snapshot-only-writes.js';
 
 export interface HistoryQuestion {
   readonly disk: DiskFiles;
   /** Called after the disk was read. A member that copies the leader's data is then never ahead. */
-  readonly served: () => Promise<ServedHistory | DiskUnknown>;
+  readonly served: () => Promise<EnsembleHistory | DiskUnknown>;
   /** A member that serves logs each transaction before the leader reports it. And `recover` compares last zxids itself. */
   readonly mayBeAhead: boolean;
   /**
@@ -34,10 +34,10 @@ export interface HistoryQuestion {
   readonly depth: 'listing' | 'last-transaction' | 'all-logs';
 }
 
-const contained: HistoryAnswer = { kind: 'contained' };
+const contained: HistoryComparison = { kind: 'contained' };
 
 /** Never throws because of a host or a file. */
-export async function compareHistory(question: HistoryQuestion): Promise<HistoryAnswer> {
+export async function compareHistory(question: HistoryQuestion): Promise<HistoryComparison> {
   try {
     return (
       (question.depth === 'all-logs' ? null : await quickAnswer(question)) ?? (await fullAnswer(question))
@@ -62,21 +62,21 @@ async function quickAnswer(question: HistoryQuestion): Promise<NotContained | nu
     : notContained('unknown', 'not all its logs were read');
 }
 
-async function fullAnswer(question: HistoryQuestion): Promise<HistoryAnswer> {
+async function fullAnswer(question: HistoryQuestion): Promise<HistoryComparison> {
   const { disk } = question;
   const outline = await outlineOf(disk, newestFirst(disk.listing.files, 'log').toReversed());
-  const served = await historyToSearch(question, outline.stretches.at(-1)?.last ?? null);
+  const served = await historyToSearch(question, outline.segments.at(-1)?.last ?? null);
   if (served.kind !== 'served') return served;
   const doubts: NotContained[] = [];
-  for (const stretch of outline.stretches.toReversed()) {
-    const answer = await stretchAnswer({ disk, served, outline }, stretch);
+  for (const segment of outline.segments.toReversed()) {
+    const answer = await compareSegment({ disk, served, outline }, segment);
     if (answer.kind !== 'contained') doubts.push(answer);
     if (answer.kind === 'other-history') break;
   }
   if (doubts.at(-1)?.kind !== 'other-history')
     doubts.push(
       ...outline.flaws.map((flaw) => notContained('unread', flaw)),
-      ...(await doubtsAboutOtherFiles(disk, outline.stretches, served)),
+      ...(await checkFilesBesideLogs(disk, outline.segments, served)),
       ...served.unlisted.map((host) =>
         notContained('unknown', `it was not compared with ${host}, whose disk can't be listed`),
       ),
@@ -90,8 +90,8 @@ async function fullAnswer(question: HistoryQuestion): Promise<HistoryAnswer> {
 /** The served history, unless the answer is clear without a search in it. `last`: the newest transaction in the disk's logs. */
 async function historyToSearch(
   question: HistoryQuestion,
-  last: TransactionMark | null,
-): Promise<ServedHistory | NotContained> {
+  last: TimedZxid | null,
+): Promise<EnsembleHistory | NotContained> {
   const served = await question.served();
   if (served.kind === 'unknown')
     return notContained('unread', `it was not compared, because ${served.reason}`);
@@ -103,20 +103,16 @@ async function historyToSearch(
 }
 
 /** A higher `acceptedEpoch` alone does not count: such a member has no data that the others lack. */
-function aheadWords(
-  { listing }: DiskFiles,
-  last: TransactionMark | null,
-  served: ServedHistory,
-): string | null {
+function aheadWords({ listing }: DiskFiles, last: TimedZxid | null, served: EnsembleHistory): string | null {
   const newest = listing.files.reduce((most, { zxid }) => (zxid > most ? zxid : most), last?.zxid ?? 0n);
   const epoch = Math.max(listing.currentEpoch, Number(newest >> 32n));
   if (newest === 0n || (newest <= served.zxid && epoch <= (served.epoch ?? epoch))) return null;
-  const own = last?.zxid === newest ? markWords(last) : zxidText(newest);
+  const own = last?.zxid === newest ? formatTimedZxid(last) : zxidText(newest);
   return `it has epoch ${epoch} and the transaction ${own}, but ${served.name} has only ${served.epoch === null ? '' : `epoch ${served.epoch} and `}zxid ${zxidText(served.zxid)}`;
 }
 
 /** Whether a serving member seems to have begun anew after this transaction. A clock that was set back looks the same. */
-function isSuspect(mark: TransactionMark, { disks }: ServedHistory): boolean {
+function isSuspect(mark: TimedZxid, { disks }: EnsembleHistory): boolean {
   return disks.some(({ listing: { files, logStarts } }) => {
     if (logStarts.some(({ zxid, at }) => zxid <= mark.zxid && at > mark.at)) return true;
     const oldestLog = newestFirst(files, 'log').at(-1)?.zxid;
@@ -129,7 +125,7 @@ function isSuspect(mark: TransactionMark, { disks }: ServedHistory): boolean {
 
 interface Comparison {
   readonly disk: DiskFiles;
-  readonly served: ServedHistory;
+  readonly served: EnsembleHistory;
   readonly outline: LogOutline;
 }
 
@@ -137,10 +133,13 @@ interface Comparison {
 const maxSuspectRuns = 20;
 
 /**
- * A stretch can end in the served history, and begin in another one. Example: zk1 has 0x100000064 and joins members that
+ * A segment can end in the served history, and begin in another one. Example: zk1 has 0x100000064 and joins members that
  * began anew. Their leader takes that zxid for its own, and sends only the transactions after it.
  */
-async function stretchAnswer(comparison: Comparison, { last, runs }: Stretch): Promise<HistoryAnswer> {
+async function compareSegment(
+  comparison: Comparison,
+  { last, runs }: LogSegment,
+): Promise<HistoryComparison> {
   const ofEnd = await transactionAnswer(comparison, last);
   if (ofEnd.kind === 'other-history') return ofEnd;
   const suspects = runs.filter(({ first }) => isSuspect(first, comparison.served));
@@ -156,7 +155,7 @@ async function stretchAnswer(comparison: Comparison, { last, runs }: Stretch): P
 async function lastOfOwnHistory(
   { disk, served }: Comparison,
   { first, last }: RecordRun,
-): Promise<TransactionMark> {
+): Promise<TimedZxid> {
   const ofFirst = await findTransaction(served, first, 'logged');
   if (ofFirst.kind !== 'differs' || (await findTransaction(served, last, 'logged')).kind !== 'found')
     return last;
@@ -169,7 +168,7 @@ async function lastOfOwnHistory(
   return own;
 }
 
-async function transactionAnswer(comparison: Comparison, mark: TransactionMark): Promise<HistoryAnswer> {
+async function transactionAnswer(comparison: Comparison, mark: TimedZxid): Promise<HistoryComparison> {
   const lookup = await findTransaction(comparison.served, mark, 'served');
   switch (lookup.kind) {
     case 'found':
@@ -177,7 +176,7 @@ async function transactionAnswer(comparison: Comparison, mark: TransactionMark):
     case 'differs':
       return notContained(
         'other-history',
-        `it has the transaction ${markWords(mark)}, but ${lookup.host} has another one with that zxid: ${markWords(lookup.other)}`,
+        `it has the transaction ${formatTimedZxid(mark)}, but ${lookup.host} has another one with that zxid: ${formatTimedZxid(lookup.other)}`,
         mark,
       );
     case 'skipped':
@@ -185,7 +184,7 @@ async function transactionAnswer(comparison: Comparison, mark: TransactionMark):
     case 'no-log':
       return notContained(
         'unknown',
-        `the logs of the serving members do not show whether they have its transaction ${markWords(mark)}`,
+        `the logs of the serving members do not show whether they have its transaction ${formatTimedZxid(mark)}`,
         mark,
       );
     case 'unread':
@@ -195,12 +194,12 @@ async function transactionAnswer(comparison: Comparison, mark: TransactionMark):
 
 async function skippedAnswer(
   comparison: Comparison,
-  mark: TransactionMark,
+  mark: TimedZxid,
   skipped: Skipped,
-): Promise<HistoryAnswer> {
+): Promise<HistoryComparison> {
   const { disk, served, outline } = comparison;
   const { shared, writes, areAcknowledged } = await skippedWrites(disk, skipped, served.ownNode);
-  const lacking = `it has ${countWords(skippedCount(outline, skipped), 'transaction')} up to ${markWords(mark)} that ${skipped.host} lacks`;
+  const lacking = `it has ${countWords(skippedCount(outline, skipped), 'transaction')} up to ${formatTimedZxid(mark)} that ${skipped.host} lacks`;
   if (areAcknowledged) {
     const anew = counterOf(skipped.after) === 0n && shared === null ? `: ${skipped.host} has begun anew` : '';
     return notContained('other-history', `${lacking}${anew}`, mark);
@@ -216,8 +215,8 @@ async function skippedAnswer(
   return ofShared.kind === 'contained' ? contained : { ...ofShared, last: mark };
 }
 
-function skippedCount({ stretches }: LogOutline, { after, next }: Skipped): number {
-  return stretches
+function skippedCount({ segments }: LogOutline, { after, next }: Skipped): number {
+  return segments
     .flatMap(({ runs }) => runs)
     .filter(({ first, last }) => last.zxid > after && first.zxid < next)
     .reduce(
@@ -227,11 +226,7 @@ function skippedCount({ stretches }: LogOutline, { after, next }: Skipped): numb
 }
 
 /** The zxid after `last`, if the disk has anything later. */
-function zxidBehind(
-  last: TransactionMark | null,
-  { listing }: DiskFiles,
-  { stretches }: LogOutline,
-): string | null {
-  const later = [...listing.files, ...stretches.map((stretch) => stretch.last)];
+function zxidBehind(last: TimedZxid | null, { listing }: DiskFiles, { segments }: LogOutline): string | null {
+  const later = [...listing.files, ...segments.map((segment) => segment.last)];
   return last !== null && later.some(({ zxid }) => zxid > last.zxid) ? zxidText(last.zxid + 1n) : null;
 }

@@ -1,4 +1,4 @@
-import type { TransactionMark } from '../formats/log-format.js';
+import type { TimedZxid } from '../formats/log-format.js';
 
 export interface NotContained {
   /**
@@ -11,17 +11,17 @@ export interface NotContained {
   /** A clause about the disk, which it calls "it". */
   readonly reason: string;
   /** The last transaction of the part in question. Null: the disk shows none. */
-  readonly last: TransactionMark | null;
+  readonly last: TimedZxid | null;
   /** The value of `recover --before` that chooses this part. Null: it is the newest part of the disk. */
   readonly before: string | null;
 }
 
-export type HistoryAnswer = { readonly kind: 'contained' } | NotContained;
+export type HistoryComparison = { readonly kind: 'contained' } | NotContained;
 
 export function notContained(
   kind: NotContained['kind'],
   reason: string,
-  last: TransactionMark | null = null,
+  last: TimedZxid | null = null,
 ): NotContained {
   return { kind, reason, last, before: null };
 }

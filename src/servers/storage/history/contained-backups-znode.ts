@@ -8,9 +8,9 @@ import { makeNode, readVersion, replaceData } from '../../../clients/zookeeper/c
 import { type Connection, withConnection } from '../../../clients/zookeeper/connection.js';
 import type { Address } from '../../../model/ensemble.js';
 import { withLimit } from '../../../time/limit.js';
-import type { DiskSite } from './ensemble-history.js';
+import type { DiskAccess } from '../disk-access.js';
 
-type Site = Pick<DiskSite, 'reach' | 'signal'>;
+type ClusterSpec = Pick<DiskAccess, 'reach' | 'signal'>;
 
 /** About 10 kB. Each run lists the remaining backups again, so only those of long absent members drop out. */
 const maxLines = 200;
@@ -21,15 +21,19 @@ export function backupLine(run: string, host: Address): string {
 }
 
 /** Empty if the znode is missing or can't be read: the logs must then answer. */
-export function readServedBackups(site: Site, leader: Address): Promise<readonly string[]> {
-  return onNode(site, leader, async (connection, path) =>
+export function readContainedBackups(access: ClusterSpec, leader: Address): Promise<readonly string[]> {
+  return onNode(access, leader, async (connection, path) =>
     linesOf((await readVersion(connection, path)).value.data),
   ).catch(() => []);
 }
 
 /** Never throws. */
-export function addServedBackups(site: Site, leader: Address, lines: readonly string[]): Promise<void> {
-  return onNode(site, leader, async (connection, path) => {
+export function addContainedBackups(
+  access: ClusterSpec,
+  leader: Address,
+  lines: readonly string[],
+): Promise<void> {
+  return onNode(access, leader, async (connection, path) => {
     await makeNode(connection, path);
     const { data, version } = (await readVersion(connection, path)).value;
     const all = [...new Set([...lines, ...linesOf(data)])].slice(0, maxLines);
@@ -45,7 +49,7 @@ function linesOf(data: Buffer): readonly string[] {
 }
 
 function onNode<Result>(
-  { reach, signal: stop }: Site,
+  { reach, signal: stop }: ClusterSpec,
   leader: Address,
   work: (connection: Connection, path: string) => Promise<Result>,
 ): Promise<Result> {

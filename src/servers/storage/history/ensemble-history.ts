@@ -1,30 +1,15 @@
 // Finds the members that serve, and lists their disks.
 
-import { type ClientReach, ownNode } from '../../../clients/zookeeper/access.js';
-import type { Outcome } from '../../../engine/contract/platform.js';
+import { ownNode } from '../../../clients/zookeeper/access.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import type { DiskFiles } from '../disk/disk-files.js';
-import { type DiskOwner, hostDisk, type HostDisk } from '../disk/host-disk.js';
+import { hostDisk, type HostDisk } from '../disk/host-disk.js';
 import type { DiskUnknown } from '../disk/read-disk.js';
-import type { HostReach } from '../../host/run-script.js';
-
-/** How a platform reaches the servers and disks of its members. */
-export interface DiskSite extends HostReach {
-  readonly reach: ClientReach;
-  readonly observeService: (address: Address) => Promise<ServiceObservation>;
-  /** Undefined: no command can reach that host. */
-  readonly ownerOf: (address: Address) => DiskOwner | undefined;
-  /** Whether the platform has `succession recover`. */
-  readonly canRecover: boolean;
-  /** Waits for an earlier script or `--while-stopped` on that host. A failure says how to end it. */
-  readonly awaitIdle?: (address: Address) => Promise<Outcome | undefined>;
-  /** What the operator types before a command for this member. Absent: the operator logs in. */
-  readonly commandPrefix?: ((address: Address) => string) | undefined;
-}
+import type { DiskAccess } from '../disk-access.js';
 
 /** What the ensemble serves, or will serve after a recovery. */
-export interface ServedHistory<Files extends DiskFiles = DiskFiles> {
+export interface EnsembleHistory<Files extends DiskFiles = DiskFiles> {
   readonly kind: 'served';
   /** `the leader zk2`, `the disk of zk2`. */
   readonly name: string;
@@ -54,17 +39,17 @@ export function isLeaderSilent(services: readonly ServiceObservation[]): boolean
 }
 
 /** Read-only; never throws. */
-export async function readServedHistory(
-  site: DiskSite,
+export async function readEnsembleHistory(
+  access: DiskAccess,
   members: readonly Address[],
-): Promise<ServedHistory<HostDisk> | DiskUnknown> {
-  const first = await Promise.all(members.map(site.observeService));
-  const services = isLeaderSilent(first) ? await Promise.all(members.map(site.observeService)) : first;
+): Promise<EnsembleHistory<HostDisk> | DiskUnknown> {
+  const first = await Promise.all(members.map(access.observeService));
+  const services = isLeaderSilent(first) ? await Promise.all(members.map(access.observeService)) : first;
   const leader = servingLeader(services);
   if (leader?.zxid == null) return { kind: 'unknown', reason: 'no single leader answers' };
   const voters = [leader, ...services.filter(({ mode }) => mode === 'follower')];
-  const owners = voters.flatMap(({ address }) => site.ownerOf(address) ?? []);
-  const answers = await Promise.all(owners.map((owner) => hostDisk(site, owner)));
+  const owners = voters.flatMap(({ address }) => access.ownerOf(address) ?? []);
+  const answers = await Promise.all(owners.map((owner) => hostDisk(access, owner)));
   const disks = answers.filter((disk) => disk.kind === 'listed');
   return {
     kind: 'served',
@@ -75,6 +60,6 @@ export async function readServedHistory(
     unlisted: voters
       .map(({ address }) => address)
       .filter((address) => disks.every(({ name }) => name !== address)),
-    ownNode: ownNode(site.reach),
+    ownNode: ownNode(access.reach),
   };
 }

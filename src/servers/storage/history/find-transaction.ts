@@ -6,13 +6,13 @@
 import { isEmptyTree } from '../disk/disk-content.js';
 import { type DiskFile, type DiskFiles, logsAfter, newestFirst } from '../disk/disk-files.js';
 import { ByteWindow, FormatError } from '../formats/byte-window.js';
-import type { TransactionMark } from '../formats/log-format.js';
+import type { TimedZxid } from '../formats/log-format.js';
 import { uncompressed } from '../formats/snapshot-format.js';
 import { forEachZnode } from '../formats/znode-versions.js';
 import { visitRecords } from '../disk/log-records.js';
 import { unknownBecause } from '../disk/read-disk.js';
 import { counterOf } from '../disk/transaction-chain.js';
-import type { ServedHistory } from './ensemble-history.js';
+import type { EnsembleHistory } from './ensemble-history.js';
 import { outlineOf } from './log-segments.js';
 
 /** The history on `host` goes from the zxid `after` straight to `next`. `after` is 0 if it begins with `next`. */
@@ -26,7 +26,7 @@ export interface Skipped {
 export type Lookup =
   | { readonly kind: 'found' }
   /** `host` has the transaction `other` with the same zxid. */
-  | { readonly kind: 'differs'; readonly host: string; readonly other: TransactionMark }
+  | { readonly kind: 'differs'; readonly host: string; readonly other: TimedZxid }
   | Skipped
   /** The logs of that time are purged, or the members have got it as a snapshot. */
   | { readonly kind: 'no-log' }
@@ -39,8 +39,8 @@ const noLog: Lookup = { kind: 'no-log' };
  * which takes a reading of the later logs. Never throws because of a host.
  */
 export async function findTransaction(
-  served: ServedHistory,
-  mark: TransactionMark,
+  served: EnsembleHistory,
+  mark: TimedZxid,
   proof: 'logged' | 'served',
 ): Promise<Lookup> {
   const answers = await Promise.all(
@@ -65,9 +65,9 @@ export async function findTransaction(
   return any('differs') ?? conflict ?? any('skipped') ?? any('unread') ?? any('found') ?? noLog;
 }
 
-async function findOn(disk: DiskFiles, mark: TransactionMark, servedZxid: bigint): Promise<Lookup> {
+async function findOn(disk: DiskFiles, mark: TimedZxid, servedZxid: bigint): Promise<Lookup> {
   const { name: host, listing } = disk;
-  const logged: { before?: TransactionMark; next?: bigint } = {};
+  const logged: { before?: TimedZxid; next?: bigint } = {};
   await visitRecords(disk, mark.zxid, ({ zxid, at }) => {
     if (zxid <= mark.zxid) logged.before = { zxid, at };
     else logged.next = zxid;
@@ -100,12 +100,12 @@ export function mayBePurgedBefore(files: readonly DiskFile[], zxid: bigint): boo
 }
 
 /** A server loads its newest snapshot, and then the later transactions. */
-async function leadsToTree(disk: DiskFiles, { zxid }: TransactionMark): Promise<boolean> {
+async function leadsToTree(disk: DiskFiles, { zxid }: TimedZxid): Promise<boolean> {
   const { files } = disk.listing;
   const loaded = newestFirst(files, 'snapshot')[0]?.zxid ?? 0n;
   if (loaded <= zxid) return true;
-  const { stretches } = await outlineOf(disk, logsAfter(files, zxid));
-  return stretches.some(({ first, last }) => first.zxid <= zxid && loaded <= last.zxid);
+  const { segments } = await outlineOf(disk, logsAfter(files, zxid));
+  return segments.some(({ first, last }) => first.zxid <= zxid && loaded <= last.zxid);
 }
 
 /** Whether no client has ever created a znode in the tree of this snapshot. Throws as `open` does. */

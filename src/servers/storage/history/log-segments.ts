@@ -1,22 +1,22 @@
-// Divides the logs of a disk into stretches in which each transaction follows the one before it.
+// Divides the logs of a disk into segments in which each transaction follows the one before it.
 //
 // A member that gets the leader's snapshot keeps its old logs, whether or not that snapshot has their transactions. So
-// the last transaction of a disk says nothing about an earlier stretch.
+// the last transaction of a disk says nothing about an earlier segment.
 
 import { type DiskFile, type DiskFiles, type FileScan, isSettled, newestFirst } from '../disk/disk-files.js';
-import type { RecordRun, TransactionMark } from '../formats/log-format.js';
+import type { RecordRun, TimedZxid } from '../formats/log-format.js';
 import { scanFiles } from '../disk/read-disk.js';
 import { counterOf, piecesOf } from '../disk/transaction-chain.js';
 
-export interface Stretch {
-  readonly first: TransactionMark;
-  readonly last: TransactionMark;
+export interface LogSegment {
+  readonly first: TimedZxid;
+  readonly last: TimedZxid;
   readonly runs: readonly RecordRun[];
 }
 
 export interface LogOutline {
   /** The oldest first. */
-  readonly stretches: readonly Stretch[];
+  readonly segments: readonly LogSegment[];
   /** The ends of logs that can hide transactions, a clause each. */
   readonly flaws: readonly string[];
 }
@@ -29,17 +29,17 @@ export async function outlineOf(disk: DiskFiles, logs: readonly DiskFile[]): Pro
     return scan === undefined ? [] : piecesOf({ file, scan }, 'backup', true);
   });
   const snapshots = newestFirst(disk.listing.files, 'snapshot');
-  const stretches: Stretch[] = [];
+  const segments: LogSegment[] = [];
   for (const run of pieces.flat()) {
     if ('words' in run) continue;
-    const open = stretches.at(-1);
+    const open = segments.at(-1);
     const previous = open?.runs.at(-1);
     if (open !== undefined && previous !== undefined && follows(previous, run, snapshots))
-      stretches[stretches.length - 1] = { first: open.first, last: run.last, runs: [...open.runs, run] };
-    else stretches.push({ first: run.first, last: run.last, runs: [run] });
+      segments[segments.length - 1] = { first: open.first, last: run.last, runs: [...open.runs, run] };
+    else segments.push({ first: run.first, last: run.last, runs: [run] });
   }
   const ends = pieces.flatMap((ofLog) => ofLog.slice(-1));
-  return { stretches, flaws: ends.flatMap((piece) => ('words' in piece ? [piece.words] : [])) };
+  return { segments, flaws: ends.flatMap((piece) => ('words' in piece ? [piece.words] : [])) };
 }
 
 /** Without digests, only a snapshot between two epochs shows that the server can have got another tree. */

@@ -4,7 +4,7 @@
 // A majority that was reverted to older disks leaves the same gap, but of acknowledged writes.
 
 import { type DiskFiles, newestFirst } from '../disk/disk-files.js';
-import { opensSession, sessionIn, type TransactionMark } from '../formats/log-format.js';
+import { opensSession, sessionIn, type TimedZxid } from '../formats/log-format.js';
 import { znodeChanges } from '../formats/znode-versions.js';
 import { visitRecords } from '../disk/log-records.js';
 import type { Skipped } from './find-transaction.js';
@@ -12,7 +12,7 @@ import { counterOf } from '../disk/transaction-chain.js';
 
 export interface SkippedWrites {
   /** The last transaction before them. Null: no log of the disk has it. */
-  readonly shared: TransactionMark | null;
+  readonly shared: TimedZxid | null;
   /** How many of them change a znode of an application. The count ends with the proof. */
   readonly writes: number;
   readonly areAcknowledged: boolean;
@@ -34,7 +34,7 @@ export async function skippedWrites(
   const moments: number[] = [];
   const snapshots = newestFirst(disk.listing.files, 'snapshot').map(({ zxid }) => zxid);
   const found = { writes: 0, areAcknowledged: false };
-  const seen: { shared?: TransactionMark; first?: bigint; previous?: bigint } = {};
+  const seen: { shared?: TimedZxid; first?: bigint; previous?: bigint } = {};
   await visitRecords(disk, after, ({ zxid, at, content }) => {
     if (zxid >= next) return 'stop';
     if (zxid <= after) {

@@ -18,21 +18,21 @@ import { scanFiles } from '../disk/read-disk.js';
 import { counterOf } from '../disk/transaction-chain.js';
 import { findTransaction, hasNeverHadZnodes } from './find-transaction.js';
 import { type NotContained, notContained } from './comparison-result.js';
-import type { ServedHistory } from './ensemble-history.js';
-import type { Stretch } from './log-segments.js';
+import type { EnsembleHistory } from './ensemble-history.js';
+import type { LogSegment } from './log-segments.js';
 
-/** Empty if the served history contains these files as soon as it contains the stretches. Throws as `open` does. */
-export async function doubtsAboutOtherFiles(
+/** Empty if the served history contains these files as soon as it contains the segments. Throws as `open` does. */
+export async function checkFilesBesideLogs(
   disk: DiskFiles,
-  stretches: readonly Stretch[],
-  served: ServedHistory,
+  segments: readonly LogSegment[],
+  served: EnsembleHistory,
 ): Promise<readonly NotContained[]> {
   const { files, strayFiles } = disk.listing;
   const doubts = strayFiles.flatMap(({ path, size }) =>
     size > 0 ? [notContained('unknown', `it has the file ${path}, which was not read`)] : [],
   );
   const snapshots = newestFirst(files, 'snapshot');
-  const runs = stretches.flatMap((stretch) => stretch.runs);
+  const runs = segments.flatMap((segment) => segment.runs);
   for (const snapshot of snapshots) {
     const { zxid, name } = snapshot;
     if (runs.some(({ first, last }) => first.zxid - 1n <= zxid && zxid <= last.zxid)) continue;
@@ -48,7 +48,7 @@ export async function doubtsAboutOtherFiles(
         ),
       ];
     if (lookup?.kind === 'unread') doubts.push(notContained('unread', lookup.reason));
-    if (!leadsIntoEpoch(snapshot, snapshots, stretches) && !(await hasNeverHadZnodes(disk, snapshot)))
+    if (!leadsIntoEpoch(snapshot, snapshots, segments) && !(await hasNeverHadZnodes(disk, snapshot)))
       doubts.push(notContained('unknown', `no log shows to which history its ${name} belongs`));
   }
   const [newest] = snapshots;
@@ -57,13 +57,13 @@ export async function doubtsAboutOtherFiles(
   return doubts;
 }
 
-/** Whether a stretch that begins an epoch starts from this snapshot, or the snapshot only marks an election within a stretch. */
+/** Whether a segment that begins an epoch starts from this snapshot, or the snapshot only marks an election within a segment. */
 function leadsIntoEpoch(
   snapshot: DiskFile,
   snapshots: readonly DiskFile[],
-  stretches: readonly Stretch[],
+  segments: readonly LogSegment[],
 ): boolean {
-  return stretches.some(({ first, last }) =>
+  return segments.some(({ first, last }) =>
     snapshot.zxid < first.zxid
       ? counterOf(first.zxid) === 1n && snapshot === snapshots.find(({ zxid }) => zxid < first.zxid)
       : counterOf(snapshot.zxid) === 0n && snapshot.zxid < last.zxid,

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { CommandOptions } from '../../../remote/transport.js';
-import { type HostReach, printed, readHost } from '../../host/run-script.js';
+import { type HostClient, printed, readHost } from '../../host/run-script.js';
 import { asServerLibrary, type CheckedMember } from '../../member/read-server.js';
 import { checkFilesClass } from './check-files-class.js';
 
@@ -25,7 +25,7 @@ type JavaAnswer =
 
 /** One result of CheckFiles.java for each request, which is a list of fields. Read-only. */
 export function askJava(
-  hosts: HostReach,
+  hosts: HostClient,
   { shell }: CheckedMember,
   requests: readonly (readonly string[])[],
   timeoutMs: number,
@@ -35,7 +35,7 @@ export function askJava(
 
 /** `program`: the name of a class, and the class in base64. */
 export async function runJava(
-  hosts: HostReach,
+  hosts: HostClient,
   shell: CheckedMember['shell'],
   program: readonly [string, string],
   requests: readonly (readonly string[])[],

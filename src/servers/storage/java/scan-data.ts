@@ -1,15 +1,15 @@
 // Lets ScanData.java scan snapshots and logs on their host.
 
-import type { HostReach } from '../../host/run-script.js';
+import type { HostClient } from '../../host/run-script.js';
 import type { DiskFile, FileScan } from '../disk/disk-files.js';
-import { type RecordRun, transactionMark } from '../formats/log-format.js';
+import { type RecordRun, timedZxid } from '../formats/log-format.js';
 import type { CheckedMember } from '../../member/read-server.js';
 import { type FileResult, runJava } from './run-java.js';
 import { scanDataClass } from './scan-data-class.js';
 
 /** One scan for each file. If Java can't run, each is `unreadable`. Read-only; never throws. */
 export async function scanWithJava(
-  hosts: HostReach,
+  hosts: HostClient,
   shell: CheckedMember['shell'],
   files: readonly { readonly kind: DiskFile['kind']; readonly path: string }[],
   { onBytes, timeoutMs }: { readonly onBytes: (bytes: number) => void; readonly timeoutMs: number },
@@ -47,8 +47,8 @@ function runIn(text: string): RecordRun {
   const [first = '', firstAt = '', last = '', lastAt = '', from, to, before, after, longest] =
     text.split(',');
   return {
-    first: transactionMark(BigInt(first), BigInt(firstAt)),
-    last: transactionMark(BigInt(last), BigInt(lastAt)),
+    first: timedZxid(BigInt(first), BigInt(firstAt)),
+    last: timedZxid(BigInt(last), BigInt(lastAt)),
     from: Number(from),
     to: Number(to),
     digestBefore: before || null,

@@ -10,14 +10,14 @@ import {
   served,
   standalone,
 } from '../../../../test/support/zookeeper/recorded-histories.js';
-import { diskFate, type DiskInStep } from './decide-retention.js';
+import { decideRetention, type DiskInStep } from './decide-retention.js';
 import { isFromBeforeRecovery } from './given-up-history.js';
 
-function fateOf(files: Files, scene: DiskScene = {}, step: Partial<DiskInStep> = {}) {
-  const { site, disks } = guardedDisk(files, scene);
-  const owner = site.ownerOf('zk1');
+function decisionOf(files: Files, scene: DiskScene = {}, step: Partial<DiskInStep> = {}) {
+  const { access, disks } = guardedDisk(files, scene);
+  const owner = access.ownerOf('zk1');
   assert(owner !== undefined);
-  return diskFate(site, { owner, use: 'empty', serves: false, ...step }, disks);
+  return decideRetention(access, { owner, use: 'empty', serves: false, ...step }, disks);
 }
 
 const histories = { early, served, doubtful, lost, anew };
@@ -45,7 +45,7 @@ test.each([
   '%s with the history %s, a %s disk, --give-up-disk %j: %s',
   async (use, history, space, host, kind) => {
     const scene = { ...(space === 'full' && { freeKiB: 0 }), rules: { givenUp: [host] } };
-    expect(await fateOf(histories[history], scene, { use })).toMatchObject({ kind });
+    expect(await decisionOf(histories[history], scene, { use })).toMatchObject({ kind });
   },
 );
 
@@ -60,7 +60,7 @@ test.each<[string, DiskScene]>([
   ],
   ['it has served other data', { rules: { differing: ['zk1'] } }],
 ])('a disk with an earlier state is kept if %s', async (_, scene) => {
-  expect(await fateOf(early, scene)).toMatchObject({
+  expect(await decisionOf(early, scene)).toMatchObject({
     kind: 'keep',
     kept: { name: 'disk-7', history: 'unknown', folder: '/data/kept', logFolder: '/log/kept' },
     givenUp: '',
@@ -69,33 +69,35 @@ test.each<[string, DiskScene]>([
 
 test('the only member frees no disk while it does not lead', async () => {
   const scene = { modes: { zk2: 'follower' }, rules: { members: ['zk2'] } } as const;
-  expect(await fateOf(early, scene)).toMatchObject({ kind: 'keep' });
+  expect(await decisionOf(early, scene)).toMatchObject({ kind: 'keep' });
 });
 
 test('a leader and a follower free a disk together', async () => {
   const scene = { modes: { zk1: 'follower' } } as const;
-  expect(await fateOf(served, scene, { serves: true })).toMatchObject({ kind: 'contained' });
+  expect(await decisionOf(served, scene, { serves: true })).toMatchObject({ kind: 'contained' });
 });
 
 test('the server of an ensemble of one frees a disk', async () => {
   const scene = { modes: { zk2: 'standalone' }, rules: { members: ['zk2'] } } as const;
-  expect(await fateOf(early, scene)).toMatchObject({ kind: 'contained' });
+  expect(await decisionOf(early, scene)).toMatchObject({ kind: 'contained' });
 });
 
 test.each(['no-shell', 'unlisted'] as const)('a disk has no fate after the trouble %s', async (trouble) => {
-  expect(await fateOf(early, { trouble })).toMatchObject({ kind: 'unread' });
+  expect(await decisionOf(early, { trouble })).toMatchObject({ kind: 'unread' });
 });
 
 test('a disk without files is free also without a leader, but one file of the operator keeps it', async () => {
   const scene = { modes: { zk2: null } };
-  expect(await fateOf({}, scene)).toEqual({ kind: 'contained', name: 'disk-7' });
-  expect(await fateOf({ 'saved.tgz': 'x' }, scene)).toMatchObject({ kind: 'keep' });
-  expect(await fateOf({ 'saved.tgz': 'x', 'log.1': 'x' }, scene)).toMatchObject({ kind: 'keep' });
+  expect(await decisionOf({}, scene)).toEqual({ kind: 'contained', name: 'disk-7' });
+  expect(await decisionOf({ 'saved.tgz': 'x' }, scene)).toMatchObject({ kind: 'keep' });
+  expect(await decisionOf({ 'saved.tgz': 'x', 'log.1': 'x' }, scene)).toMatchObject({ kind: 'keep' });
 });
 
 test('only the stamp of this step shows that the files are its own copy', async () => {
-  expect(await fateOf(lost, { stamp: 'run/1' }, { stamp: 'run/1' })).toEqual({ kind: 'nothing-to-keep' });
-  expect(await fateOf(lost, { stamp: 'run/0' }, { stamp: 'run/1' })).toMatchObject({ kind: 'needs-consent' });
+  expect(await decisionOf(lost, { stamp: 'run/1' }, { stamp: 'run/1' })).toEqual({ kind: 'nothing-to-keep' });
+  expect(await decisionOf(lost, { stamp: 'run/0' }, { stamp: 'run/1' })).toMatchObject({
+    kind: 'needs-consent',
+  });
 });
 
 test.each([
@@ -106,7 +108,7 @@ test.each([
 ] as const)(
   '%s with the epoch %s beside a leader with 3, and %j: %s',
   async (use, acceptedEpoch, rules, kind) => {
-    expect(await fateOf({ ...lost, acceptedEpoch }, { rules }, { use })).toMatchObject({ kind });
+    expect(await decisionOf({ ...lost, acceptedEpoch }, { rules }, { use })).toMatchObject({ kind });
   },
 );
 
@@ -115,13 +117,15 @@ const backups = (...marks: (string | null)[]) =>
 
 test('a history that was given up needs no second consent while the member has it only in its old logs', async () => {
   const joined = { ...served, ...lost, 'log.200000001': served['log.200000001'] ?? '', currentEpoch: '3' };
-  const first = await fateOf(joined, { rules: consent });
+  const first = await decisionOf(joined, { rules: consent });
   assert(first.kind === 'keep');
   expect(first.kept).toMatchObject({ history: 'other', before: '0x10000000d' });
-  expect(await fateOf(joined, { backups: backups(null, first.givenUp) })).toMatchObject({ kind: 'keep' });
+  expect(await decisionOf(joined, { backups: backups(null, first.givenUp) })).toMatchObject({ kind: 'keep' });
   for (const other of [null, 'unknown', '0x10000000c@1'])
-    expect(await fateOf(joined, { backups: backups(other) })).toMatchObject({ kind: 'needs-consent' });
-  expect(await fateOf(lost, { backups: backups(first.givenUp) })).toMatchObject({ kind: 'needs-consent' });
+    expect(await decisionOf(joined, { backups: backups(other) })).toMatchObject({ kind: 'needs-consent' });
+  expect(await decisionOf(lost, { backups: backups(first.givenUp) })).toMatchObject({
+    kind: 'needs-consent',
+  });
 });
 
 // The leader's snapshot has 601 bytes, and each log 5136. So have those of zk1.
@@ -135,12 +139,12 @@ test.each([
   ['discard', { freeKiB: 1024 }, 'keep'],
   ['discard', { freeKiB: 1023 }, 'refused'],
 ] as const)('links need no space, and copies do: %s with %j', async (use, space, kind) => {
-  expect(await fateOf(doubtful, space, { use })).toMatchObject({ kind });
+  expect(await decisionOf(doubtful, space, { use })).toMatchObject({ kind });
 });
 
 test("the space for the next snapshot is that of the leader's", async () => {
   const leader = { ...served, 'snapshot.300000005': standalone['snapshot.192'] ?? '' };
-  expect(await fateOf(doubtful, { freeKiB: 6, leader })).toMatchObject({ kind: 'refused' });
+  expect(await decisionOf(doubtful, { freeKiB: 6, leader })).toMatchObject({ kind: 'refused' });
 });
 
 test.each([
@@ -156,14 +160,16 @@ test.each([
 );
 
 test("a member with an epoch above the leader's is sent to a rebuild", async () => {
-  expect(await fateOf({ ...lost, acceptedEpoch: '4' }, { rules: consent }, { use: 'start' })).toMatchObject({
+  expect(
+    await decisionOf({ ...lost, acceptedEpoch: '4' }, { rules: consent }, { use: 'start' }),
+  ).toMatchObject({
     remedy: expect.stringContaining('--rebuild zk1 --give-up-disk zk1') as string,
   });
 });
 
 test('the reason for a kept disk names the serving member whose disk is not listed', async () => {
   const scene: DiskScene = { modes: { zk3: 'follower' }, rules: { members: ['zk2', 'zk3'] } };
-  expect(await fateOf(early, scene)).toMatchObject({
+  expect(await decisionOf(early, scene)).toMatchObject({
     kept: { reason: expect.stringContaining('zk3') as string },
   });
 });

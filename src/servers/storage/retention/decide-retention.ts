@@ -19,7 +19,7 @@ import { type DiskFile, newestFirst, sizeOf } from '../disk/disk-files.js';
 import { type DiskOwner, type HostDisk, hostDisk } from '../disk/host-disk.js';
 import {
   lackingSpace,
-  lackWords,
+  formatLackOfSpace,
   logBlockBytes,
   spaceLibrary,
   spaceSchema,
@@ -27,10 +27,11 @@ import {
   type SpaceUse,
 } from '../../host/free-space.js';
 import { compareHistory } from '../history/compare-history.js';
-import { type DiskSite, readServedHistory, type ServedHistory } from '../history/ensemble-history.js';
+import { readEnsembleHistory, type EnsembleHistory } from '../history/ensemble-history.js';
+import type { DiskAccess } from '../disk-access.js';
 import { printed, readHost } from '../../host/run-script.js';
-import { historyMark, wasGivenUp } from './given-up-history.js';
-import { setAsideLibrary } from './keep-or-delete.js';
+import { givenUpMarker, wasGivenUp } from './given-up-history.js';
+import { keepOrDeleteLibrary } from './keep-or-delete.js';
 import { isKeptDiskName } from '../../../planner/recovery/choose-disk.js';
 import { type NotContained, notContained } from '../history/comparison-result.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
@@ -50,14 +51,14 @@ const keepingSchema = z.object({
 });
 type Keeping = Readonly<z.infer<typeof keepingSchema>>;
 
-export type DiskFate =
+export type RetentionDecision =
   /** The disk has no data, or only what this step has copied. */
   | { readonly kind: 'nothing-to-keep' }
   /** `name`: for `empty_disk` of keep-or-delete.sh. */
   | { readonly kind: 'contained'; readonly name: string }
   /** The operator has given up files for which there is no space. */
   | { readonly kind: 'given-up'; readonly name: string; readonly reason: string }
-  /** `givenUp`: see {@link historyMark}. Empty unless the operator has given up the disk. */
+  /** `givenUp`: see {@link givenUpMarker}. Empty unless the operator has given up the disk. */
   | { readonly kind: 'keep'; readonly kept: KeptDisk; readonly givenUp: string }
   /** The disk has another history, and the operator has not given it up. */
   | {
@@ -78,24 +79,28 @@ export interface DiskInStep {
 }
 
 /** Never throws because of a host. */
-export async function diskFate(site: DiskSite, step: DiskInStep, rules: DiskRules): Promise<DiskFate> {
+export async function decideRetention(
+  access: DiskAccess,
+  step: DiskInStep,
+  rules: DiskRules,
+): Promise<RetentionDecision> {
   const { owner, serves } = step;
   // The name comes first, so that it frees no file that was written during the comparison.
-  const script = owner.script(setAsideLibrary, spaceLibrary, readKeepingFile({}));
-  const keeping = await readHost(site, owner.dial, script, keepingSchema, {
+  const script = owner.script(keepOrDeleteLibrary, spaceLibrary, readKeepingFile({}));
+  const keeping = await readHost(access, owner.dial, script, keepingSchema, {
     timeoutMs: 30_000,
     onlyReads: true,
   });
   if (keeping.kind === 'unknown') return unread(owner.address, keeping.reason);
   if (keeping.stamp === step.stamp) return { kind: 'nothing-to-keep' };
-  const disk = await hostDisk(site, owner);
+  const disk = await hostDisk(access, owner);
   if (disk.kind === 'unknown') return unread(owner.address, disk.reason);
   const { files, strayFiles } = disk.listing;
   if (files.length + strayFiles.length === 0) return { kind: 'contained', name: keeping.name };
 
-  const seen: { served?: ServedHistory } = {};
-  const served = async (): ReturnType<typeof readServedHistory> => {
-    const history = await readServedHistory(site, rules.members);
+  const seen: { served?: EnsembleHistory } = {};
+  const served = async (): ReturnType<typeof readEnsembleHistory> => {
+    const history = await readEnsembleHistory(access, rules.members);
     if (history.kind === 'served') seen.served = history;
     return history;
   };
@@ -106,17 +111,17 @@ export async function diskFate(site: DiskSite, step: DiskInStep, rules: DiskRule
     answer.kind === 'contained'
       ? notContained('unknown', 'the run can’t rule out that it has served other data than the other members')
       : answer;
-  const kept = keptDiskOf(site, disk, keeping, doubt);
+  const kept = keptDiskOf(access, disk, keeping, doubt);
   const hasConsent = rules.givenUp.includes(owner.address) || wasGivenUp(disk, doubt);
   if (hasConsent && step.use === 'start' && disk.listing.acceptedEpoch > (seen.served?.epoch ?? Infinity))
     return unableToJoin(owner.address);
   const servedFiles = seen.served?.disks[0]?.listing.files ?? files;
   const obstacle = lackOfSpace(step.use, keeping, files, servedFiles);
   if (step.use === 'discard' && obstacle === null) return { kind: 'keep', kept, givenUp: '' };
-  return fateOfDoubt(kept, hasConsent ? historyMark(doubt) : '', obstacle);
+  return decideWithoutProof(kept, hasConsent ? givenUpMarker(doubt) : '', obstacle);
 }
 
-function unableToJoin(host: Address): DiskFate {
+function unableToJoin(host: Address): RetentionDecision {
   return {
     kind: 'refused',
     reason: "it can't join with its present data, because its epoch is above the leader's",
@@ -124,7 +129,7 @@ function unableToJoin(host: Address): DiskFate {
   };
 }
 
-function unread(host: Address, reason: string): DiskFate {
+function unread(host: Address, reason: string): RetentionDecision {
   return {
     kind: 'unread',
     reason: `its disk can't be listed, so its files can't be kept: ${reason}`,
@@ -133,7 +138,7 @@ function unread(host: Address, reason: string): DiskFate {
 }
 
 function keptDiskOf(
-  { commandPrefix }: DiskSite,
+  { commandPrefix }: DiskAccess,
   { name: host, listing }: HostDisk,
   { name, keptSnapshots, keptLogs }: Keeping,
   { kind, reason, before }: NotContained,
@@ -152,7 +157,11 @@ function keptDiskOf(
 }
 
 /** `obstacle`: the lack of space for the files, or null. Pure. */
-export function fateOfDoubt(kept: KeptDisk, givenUp: string, obstacle: string | null): DiskFate {
+export function decideWithoutProof(
+  kept: KeptDisk,
+  givenUp: string,
+  obstacle: string | null,
+): RetentionDecision {
   const { host, name, history } = kept;
   const subject =
     history === 'other' ? 'its disk has another history' : 'its disk can have the only copy of a write';
@@ -194,5 +203,5 @@ function lackOfSpace(
     copies('snapshot', keeping.snapshots, keeping.keptSnapshots),
     copies('log', keeping.logs, keeping.keptLogs),
   ]);
-  return lack === undefined ? null : lackWords(lack, 'the run needs');
+  return lack === undefined ? null : formatLackOfSpace(lack, 'the run needs');
 }

@@ -6,13 +6,13 @@ import type { NotContained } from '../history/comparison-result.js';
 import { hasRecoveryBetween } from '../../../planner/recovery/choose-disk.js';
 
 /** The content of the file `given-up` of a kept disk. */
-export function historyMark({ last }: NotContained): string {
+export function givenUpMarker({ last }: NotContained): string {
   return last === null ? 'unknown' : `${zxidText(last.zxid)}@${last.at}`;
 }
 
 /** A member can still have its old logs after it has joined the others. They are given up while the host has their kept copy. */
 export function wasGivenUp({ backups }: HostDisk, answer: NotContained): boolean {
-  return answer.before !== null && backups.some(({ givenUp }) => givenUp === historyMark(answer));
+  return answer.before !== null && backups.some(({ givenUp }) => givenUp === givenUpMarker(answer));
 }
 
 /** With a recovery, the operator has chosen the data. `present`: a disk of the ensemble as it is now. */

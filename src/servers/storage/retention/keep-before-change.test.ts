@@ -4,8 +4,8 @@ import type { Files } from '../../../../test/support/zookeeper/history-files.js'
 import { doubtful, early, lost } from '../../../../test/support/zookeeper/recorded-histories.js';
 import type { Action } from '../../../engine/contract/action.js';
 import { failed } from '../../../engine/contract/outcome.js';
-import type { DiskSite } from '../history/ensemble-history.js';
-import { guardDisk } from './keep-before-change.js';
+import type { DiskAccess } from '../disk-access.js';
+import { keepDiskIfNeeded } from './keep-before-change.js';
 
 const actionOf = (kind: Action['kind'], leftovers?: string) =>
   ({ kind, address: 'zk1', stamp: 'run/1', leftovers }) as Action;
@@ -13,9 +13,9 @@ const [wipe, start] = [actionOf('install', 'wipe'), actionOf('start')];
 const consent = { givenUp: ['zk1'] };
 
 /** What happens in which order, and at last the kind of the outcome. */
-async function guard(action: Action, files: Files, scene: DiskScene = {}, changes: Partial<DiskSite> = {}) {
-  const { site, disks, events } = guardedDisk(files, scene);
-  const outcome = await guardDisk({ ...site, ...changes }, action, disks, async (freed) => {
+async function guard(action: Action, files: Files, scene: DiskScene = {}, changes: Partial<DiskAccess> = {}) {
+  const { access, disks, events } = guardedDisk(files, scene);
+  const outcome = await keepDiskIfNeeded({ ...access, ...changes }, action, disks, async (freed) => {
     events.push(freed === '' ? 'act' : `act and free ${freed}`);
     return { kind: 'done', evidence: [] };
   });
@@ -92,7 +92,7 @@ test.each(['stop', 'fence', 'change-observers'] as const)('`%s` frees nothing', 
   expect(await guard(actionOf(kind), early)).toBe('act, done');
 });
 
-test('nothing is freed on a host that the site does not know', async () => {
+test('nothing is freed on a host that the access does not know', async () => {
   expect(await guard(wipe, early, {}, { ownerOf: () => undefined })).toBe('act, done');
 });
 

@@ -1,4 +1,4 @@
-// Comes before each action that empties a disk or starts a stopped server: asks for the fate of its files, keeps them if
+// Comes before each action that empties a disk or starts a stopped server: asks what becomes of its files, keeps them if
 // need be, and journals where they are.
 
 import type { Action } from '../../../engine/contract/action.js';
@@ -6,10 +6,15 @@ import type { DiskUse, RunDisks } from '../../../engine/contract/kept-disk.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import type { DiskSite } from '../history/ensemble-history.js';
+import type { DiskAccess } from '../disk-access.js';
 import { runHostScript } from '../../host/run-script.js';
-import { type DiskFate, diskFate, type DiskInStep, fateOfDoubt } from './decide-retention.js';
-import { setAsideLibrary } from './keep-or-delete.js';
+import {
+  type RetentionDecision,
+  decideRetention,
+  type DiskInStep,
+  decideWithoutProof,
+} from './decide-retention.js';
+import { keepOrDeleteLibrary } from './keep-or-delete.js';
 
 const keepFilesFile = shellFile(new URL('./shell/keep-files.sh', import.meta.url), [
   'disk',
@@ -50,37 +55,37 @@ function diskUseOf(action: Action): DiskUse | null {
  * Calls `act` unless the disk forbids the action. `freed` is for `empty_disk` of keep-or-delete.sh. Without `disks` it is empty,
  * so the files are kept.
  */
-export async function guardDisk(
-  site: DiskSite,
+export async function keepDiskIfNeeded(
+  access: DiskAccess,
   action: Action,
   disks: RunDisks | undefined,
   act: (freed: string) => Promise<Outcome>,
 ): Promise<Outcome> {
-  const step = disks && (await diskInDanger(site, action, disks));
+  const step = disks && (await diskInDanger(access, action, disks));
   if (!step) return act('');
-  const decided = await diskFate(site, step, disks);
-  const idle = decided.kind === 'keep' ? await site.awaitIdle?.(action.address) : undefined;
+  const decided = await decideRetention(access, step, disks);
+  const idle = decided.kind === 'keep' ? await access.awaitIdle?.(action.address) : undefined;
   if (idle !== undefined && idle.kind !== 'done') return idle;
-  const fate = decided.kind === 'keep' ? await keepFiles(site, step, decided) : decided;
+  const decision = decided.kind === 'keep' ? await keepFiles(access, step, decided) : decided;
   const actAfter = async (freed: string, evidence: string): Promise<Outcome> => {
     const outcome = await act(freed);
     return { ...outcome, evidence: [evidence, ...outcome.evidence] };
   };
-  switch (fate.kind) {
+  switch (decision.kind) {
     case 'nothing-to-keep':
       return act('');
     case 'contained':
-      return actAfter(fate.name, 'its disk has no write that the ensemble lacks');
+      return actAfter(decision.name, 'its disk has no write that the ensemble lacks');
     case 'given-up':
-      return actAfter(fate.name, `--give-up-disk: ${fate.reason}`);
+      return actAfter(decision.name, `--give-up-disk: ${decision.reason}`);
     case 'keep':
-      await disks.record(fate.kept);
+      await disks.record(decision.kept);
       return act('');
     case 'needs-consent':
     case 'refused':
-      return failed(fate.reason, fate.remedy);
+      return failed(decision.reason, decision.remedy);
     case 'unread':
-      return { ...fate, kind: 'unknown', evidence: [] };
+      return { ...decision, kind: 'unknown', evidence: [] };
   }
 }
 
@@ -89,38 +94,44 @@ export async function guardDisk(
  * given it up: its old logs have another history, and autopurge runs at each start.
  */
 export async function diskInDanger(
-  site: DiskSite,
+  access: DiskAccess,
   action: Action,
   { served, givenUp }: RunDisks,
 ): Promise<DiskInStep | null> {
   const { address } = action;
-  const [use, owner] = [diskUseOf(action), site.ownerOf(address)];
+  const [use, owner] = [diskUseOf(action), access.ownerOf(address)];
   if (use === null || owner === undefined) return null;
   const isUsualStart = use === 'start' && !givenUp.includes(address);
   if (isUsualStart && served.includes(address)) return null;
-  const serves = (await site.observeService(address)).mode !== null;
+  const serves = (await access.observeService(address)).mode !== null;
   if (isUsualStart && serves) return null;
   return { owner, use, serves, stamp: use === 'empty' && 'stamp' in action ? action.stamp : undefined };
 }
 
-/** Returns `fate` if the files are kept now. */
+/** Returns `decision` if the files are kept now. */
 async function keepFiles(
-  site: DiskSite,
+  access: DiskAccess,
   { owner, use }: DiskInStep,
-  fate: Extract<DiskFate, { readonly kind: 'keep' }>,
-): Promise<DiskFate> {
-  const { kept, givenUp } = fate;
+  decision: Extract<RetentionDecision, { readonly kind: 'keep' }>,
+): Promise<RetentionDecision> {
+  const { kept, givenUp } = decision;
   const inputs = { disk: kept.name, how: use === 'empty' ? 'link' : 'copy', given_up: givenUp };
   // Two minutes, and 10 MB/s.
   const timeoutMs = 120_000 + kept.bytes / 10_000;
-  const answer = await runHostScript(site, owner.dial, owner.script(setAsideLibrary, keepFilesFile(inputs)), {
-    timeoutMs,
-  });
-  if (answer.kind === 'answered') return fate;
+  const answer = await runHostScript(
+    access,
+    owner.dial,
+    owner.script(keepOrDeleteLibrary, keepFilesFile(inputs)),
+    {
+      timeoutMs,
+    },
+  );
+  if (answer.kind === 'answered') return decision;
   const { address } = owner;
   if (!answer.ran) return { kind: 'unread', reason: answer.reason, remedy: `let commands reach ${address}` };
   // A quota or a lack of inodes does not show in the free space.
-  if (/No space left|quota exceeded/i.test(answer.reason)) return fateOfDoubt(kept, givenUp, answer.reason);
+  if (/No space left|quota exceeded/i.test(answer.reason))
+    return decideWithoutProof(kept, givenUp, answer.reason);
   return {
     kind: 'refused',
     reason: `its disk can have the only copy of a write, and its files can't be kept: ${answer.reason}`,

@@ -11,8 +11,8 @@ import { quote } from '../../../remote/quote.js';
 import { type ShellPart, shellScript } from '../../../remote/shell-file.js';
 import { runHostScript } from '../../host/run-script.js';
 import { serverLibrary } from '../../host/shell-libraries.js';
-import { guardDisk } from './keep-before-change.js';
-import { setAsideLibrary } from './keep-or-delete.js';
+import { keepDiskIfNeeded } from './keep-before-change.js';
+import { keepOrDeleteLibrary } from './keep-or-delete.js';
 import { standInProgram } from '../../../../test/support/stand-in-program.js';
 import { dataFolderWith, logOf, writes } from '../../../../test/support/zookeeper/history-files.js';
 import { standInSite } from '../../../../test/support/zookeeper/memory-disks.js';
@@ -47,9 +47,9 @@ function ensembleWith(history: keyof typeof histories, prelude = '') {
       script: (...parts: readonly ShellPart[]) => shellScript(serverLibrary, variables, prelude, ...parts),
     };
   };
-  const site = { ...standInSite({ zk2: 'leader' }), transport: localTransport(), ownerOf };
+  const access = { ...standInSite({ zk2: 'leader' }), transport: localTransport(), ownerOf };
   const shell = (...lines: string[]) =>
-    runHostScript(site, 'zk1', ownerOf('zk1').script(setAsideLibrary, ...lines), { timeoutMs: 30_000 });
+    runHostScript(access, 'zk1', ownerOf('zk1').script(keepOrDeleteLibrary, ...lines), { timeoutMs: 30_000 });
   const recorded: KeptDisk[] = [];
   const logPath = join(paths.log, 'version-2/log.100000001');
   const backups = join(paths.log, 'succession-backup');
@@ -64,8 +64,8 @@ function ensembleWith(history: keyof typeof histories, prelude = '') {
         return /^disk-\d+$/.test(name) && existsSync(path) && readFileSync(path).includes(histories[history]);
       }).length,
     guard: (action: Action, rules: { givenUp?: string[] }, act: (freed: string) => unknown) =>
-      guardDisk(
-        site,
+      keepDiskIfNeeded(
+        access,
         action,
         {
           members: ['zk1', 'zk2'],
@@ -88,17 +88,17 @@ test.each([
   ['unknown', 'roomy', '', 'kept'],
   ['unknown', 'full', 'zk1', 'deleted'],
   ['other', 'roomy', 'zk1', 'kept'],
-] as const)('history %s, a %s disk, --give-up-disk %j: %s', async (history, space, givenUp, fate) => {
+] as const)('history %s, a %s disk, --give-up-disk %j: %s', async (history, space, givenUp, decision) => {
   const zk = ensembleWith(history, space === 'full' ? fullDisk : '');
   const outcome = await zk.guard(install, { givenUp: [givenUp] }, (freed) =>
     zk.shell(`empty_disk '${freed}'`),
   );
   expect([outcome.kind, existsSync(zk.logPath)]).toEqual(['done', false]);
-  expect([zk.copies(), zk.recorded.length]).toEqual(fate === 'kept' ? [1, 1] : [0, 0]);
+  expect([zk.copies(), zk.recorded.length]).toEqual(decision === 'kept' ? [1, 1] : [0, 0]);
   const marks = ['kept-by-recovery', 'given-up'].map((name) =>
     existsSync(`${zk.recorded[0]?.folder}/${name}`),
   );
-  expect(marks).toEqual([fate === 'kept', history === 'other']);
+  expect(marks).toEqual([decision === 'kept', history === 'other']);
 });
 
 test('an answer does not free files that have changed since', async () => {

@@ -45,14 +45,14 @@ test.each<[string, string[], Files, DiskScene, MemberFinding[]]>([
   ['another history that a check has refused', [], lost, {}, [differs('zk3'), isAhead('zk1')]],
   ['another history with consent', ['hint'], lost, consent, [isAhead('zk1')]],
 ])('the plan for the rebuild of %s has the problems %j', async (_, kinds, files, scene, findings) => {
-  const { site, disks, events } = guardedDisk(files, scene);
+  const { access, disks, events } = guardedDisk(files, scene);
   const request = {
     depth: 'quick',
     members: [],
     plan: planOf(['zk1']),
     givenUpDisks: disks.givenUp,
   } as const;
-  const problems = await plannedDiskProblems(site, request, findings);
+  const problems = await plannedDiskProblems(access, request, findings);
   expect([problems.map(({ kind }) => kind), events]).toEqual([kinds, []]);
 });
 
@@ -62,12 +62,12 @@ test.each([
 ] as const)(
   'while the leader is silent, the rebuild of a member in the mode %s is a %s',
   async (mode, kind) => {
-    const { site } = guardedDisk(early, { modes: { zk1: mode, zk2: null, zk3: 'follower' } });
-    const observeService: typeof site.observeService = async (address) => ({
-      ...(await site.observeService(address)),
+    const { access } = guardedDisk(early, { modes: { zk1: mode, zk2: null, zk3: 'follower' } });
+    const observeService: typeof access.observeService = async (address) => ({
+      ...(await access.observeService(address)),
       ...(address === 'zk2' && { port: 'silent' }),
     });
     const request = { depth: 'quick', members: [], plan: planOf(['zk1']) } as const;
-    expect(await plannedDiskProblems({ ...site, observeService }, request, [])).toMatchObject([{ kind }]);
+    expect(await plannedDiskProblems({ ...access, observeService }, request, [])).toMatchObject([{ kind }]);
   },
 );

@@ -8,8 +8,9 @@ import { spell, offer } from '../../../engine/contract/next-command.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { emptyHostsOf } from '../../../planner/work/stage-work.js';
-import { type DiskSite, isLeaderSilent } from '../history/ensemble-history.js';
-import { type DiskFate, diskFate } from './decide-retention.js';
+import { isLeaderSilent } from '../history/ensemble-history.js';
+import type { DiskAccess } from '../disk-access.js';
+import { type RetentionDecision, decideRetention } from './decide-retention.js';
 
 /** The present members and observers whose disks the plan empties, or which it starts while their data are in doubt. Pure. */
 export function plannedDiskUses(
@@ -29,7 +30,7 @@ export function plannedDiskUses(
 
 /** `findings`: those of the members' checks. A disk that they refuse already is not named twice. */
 export async function plannedDiskProblems(
-  site: DiskSite,
+  access: DiskAccess,
   { plan, givenUpDisks: givenUp = [], clusterFile = '' }: ExamRequest,
   findings: readonly MemberFinding[],
 ): Promise<readonly HostProblem[]> {
@@ -37,18 +38,18 @@ export async function plannedDiskProblems(
   const differing = findings.flatMap(({ effect, host }) => (effect === 'other-data' ? (host ?? []) : []));
   const rules = { members: addressesIn(plan.from), givenUp, differing };
   const problems = [...plannedDiskUses(plan, givenUp)].map(async ([address, use]) => {
-    const owner = site.ownerOf(address);
+    const owner = access.ownerOf(address);
     const isRefused =
       !givenUp.includes(address) && findings.some((one) => one.host === address && hasOtherHistory(one));
     if (owner === undefined || isRefused) return [];
-    const serves = (await site.observeService(address)).mode !== null;
+    const serves = (await access.observeService(address)).mode !== null;
     const answers = new Map<Address, ServiceObservation>();
-    const observeService: DiskSite['observeService'] = async (member) => {
-      const answer = await site.observeService(member);
+    const observeService: DiskAccess['observeService'] = async (member) => {
+      const answer = await access.observeService(member);
       answers.set(member, answer);
       return answer;
     };
-    const fate = await diskFate({ ...site, observeService }, { owner, use, serves }, rules);
+    const decision = await decideRetention({ ...access, observeService }, { owner, use, serves }, rules);
     if (!serves && isLeaderSilent([...answers.values()]))
       return [
         hostFault(
@@ -57,43 +58,48 @@ export async function plannedDiskProblems(
           'repeat the command when the client port of the leader answers',
         ),
       ];
-    return problemsOfFate(fate, { address, serves, clusterFile, canRecover: site.canRecover });
+    return problemsOfDecision(decision, { address, serves, clusterFile, canRecover: access.canRecover });
   });
   return (await Promise.all(problems)).flat();
 }
 
-interface PlannedDisk extends Pick<DiskSite, 'canRecover'> {
+interface PlannedDisk extends Pick<DiskAccess, 'canRecover'> {
   readonly address: Address;
   readonly serves: boolean;
   readonly clusterFile: string;
 }
 
-function problemsOfFate(
-  fate: DiskFate,
+function problemsOfDecision(
+  decision: RetentionDecision,
   { address, serves, clusterFile, canRecover }: PlannedDisk,
 ): readonly HostProblem[] {
-  switch (fate.kind) {
+  switch (decision.kind) {
     case 'nothing-to-keep':
     case 'contained':
       return [];
     case 'needs-consent': {
-      const recovery = spell({ kind: 'recover-from-disk', host: address, before: fate.before }, clusterFile);
+      const recovery = spell(
+        { kind: 'recover-from-disk', host: address, before: decision.before },
+        clusterFile,
+      );
       return [
         hostFault(
           address,
-          fate.reason,
-          canRecover ? `${fate.remedy}. If its data are right: ${recovery}` : fate.remedy,
+          decision.reason,
+          canRecover ? `${decision.remedy}. If its data are right: ${recovery}` : decision.remedy,
         ),
       ];
     }
     case 'refused':
-      return [hostFault(address, fate.reason, fate.remedy)];
+      return [hostFault(address, decision.reason, decision.remedy)];
     case 'unread':
-      return [hostHint(address, `was not fully checked: ${fate.reason}`, fate.remedy)];
+      return [hostHint(address, `was not fully checked: ${decision.reason}`, decision.remedy)];
     case 'given-up':
-      return [hostHint(address, `gets no copy of its files: ${fate.reason}`, '--give-up-disk allows that')];
+      return [
+        hostHint(address, `gets no copy of its files: ${decision.reason}`, '--give-up-disk allows that'),
+      ];
     case 'keep': {
-      const { kept } = fate;
+      const { kept } = decision;
       const seen = `${kept.history === 'other' ? 'has' : 'can have'} writes that the ensemble lacks: ${kept.reason}`;
       // The name of a kept disk changes with each write.
       if (serves) return [hostHint(address, seen, 'the run keeps its files, and the report says where')];

@@ -5,18 +5,18 @@
 // the subtree, pauses, or goes on to znodes that are younger than the series, as the consumer of a queue does.
 // A loop in a shell has a new session for each step, so sessions that follow each other and do nothing else count as one.
 
-import type { TransactionMark } from '../formats/log-format.js';
+import type { TimedZxid } from '../formats/log-format.js';
 
 /** A transaction in the subtree. Without a created or a deleted path, it sets a value or an access list. */
-export interface SubtreeStep extends TransactionMark {
+export interface SubtreeStep extends TimedZxid {
   readonly session: bigint;
   readonly created: readonly { readonly path: string; readonly isEphemeral: boolean }[];
   readonly deleted: readonly string[];
 }
 
 export interface Deletion {
-  readonly first: TransactionMark & { readonly session: bigint };
-  readonly last: TransactionMark;
+  readonly first: TimedZxid & { readonly session: bigint };
+  readonly last: TimedZxid;
   /** The first znode that it has removed. */
   readonly path: string;
   /** All znodes that it has removed. */
@@ -45,7 +45,7 @@ interface Removal {
   /** 0: before the first step. */
   readonly createdBy: bigint;
   readonly kind: 'lasting' | 'routine' | 'temporary';
-  fate: 'missing' | 'created-again' | 'deleted-again';
+  state: 'missing' | 'created-again' | 'deleted-again';
 }
 
 interface DeletingStep {
@@ -100,7 +100,7 @@ function seriesOfSessions(steps: readonly SubtreeStep[], top: string): readonly 
   return all;
 }
 
-/** The result takes each step in its order. A later step updates the `fate` of earlier removals. */
+/** The result takes each step in its order. A later step updates the `state` of earlier removals. */
 function followZnodes(top: string): (step: SubtreeStep) => readonly Removal[] {
   const births = new Map<string, { step: SubtreeStep; isEphemeral: boolean; isNextItem: boolean }>();
   const lastRemovals = new Map<string, Removal>();
@@ -117,19 +117,19 @@ function followZnodes(top: string): (step: SubtreeStep) => readonly Removal[] {
   return (step) => {
     const removals = step.deleted.map((path) => {
       const createdBy = births.get(path)?.step.zxid ?? 0n;
-      const removal: Removal = { path, createdBy, kind: kindOf(path, step), fate: 'missing' };
+      const removal: Removal = { path, createdBy, kind: kindOf(path, step), state: 'missing' };
       const earlier = lastRemovals.get(path);
       if (removal.kind !== 'temporary') {
-        if (earlier !== undefined) earlier.fate = 'deleted-again';
+        if (earlier !== undefined) earlier.state = 'deleted-again';
         lastRemovals.set(path, removal);
         parentsWithRemovals.add(parentOf(path));
-      } else if (earlier !== undefined) earlier.fate = 'missing';
+      } else if (earlier !== undefined) earlier.state = 'missing';
       births.delete(path);
       return removal;
     });
     for (const { path, isEphemeral } of step.created) {
       const earlier = lastRemovals.get(path);
-      if (earlier !== undefined) earlier.fate = 'created-again';
+      if (earlier !== undefined) earlier.state = 'created-again';
       const isNextItem = earlier === undefined && parentsWithRemovals.has(parentOf(path));
       births.set(path, { step, isEphemeral, isNextItem });
     }
@@ -175,7 +175,8 @@ function summary(series: Series, top: string, isByApplication: boolean): Deletio
   const [{ step: first }] = series;
   const removals = series.flatMap((deleting) => deleting.removals);
   const lost = removals.filter(
-    ({ kind, createdBy, fate }) => kind !== 'temporary' && createdBy < first.zxid && fate !== 'deleted-again',
+    ({ kind, createdBy, state }) =>
+      kind !== 'temporary' && createdBy < first.zxid && state !== 'deleted-again',
   );
   return {
     first,
@@ -183,7 +184,7 @@ function summary(series: Series, top: string, isByApplication: boolean): Deletio
     path: first.deleted[0] ?? top,
     znodes: removals.length,
     lost: lost.length,
-    missing: lost.filter(({ fate }) => fate === 'missing').length,
+    missing: lost.filter(({ state }) => state === 'missing').length,
     deletesTop: lastOf(series).deleted.includes(top),
     isRoutine: lost.every(({ kind }) => kind === 'routine'),
     isByApplication,

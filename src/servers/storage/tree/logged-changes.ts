@@ -4,7 +4,7 @@
 // has a part of it, and the logs can be read before the snapshot.
 
 import { FormatError } from '../formats/byte-window.js';
-import { markIn, sessionIn, transactionType } from '../formats/log-format.js';
+import { timedZxidIn, sessionIn, transactionType } from '../formats/log-format.js';
 import type { ZnodeStat } from '../formats/snapshot-tree.js';
 import {
   type AclEntry,
@@ -68,7 +68,7 @@ export class LoggedChanges {
 
   /** `content`: that of the next record. Throws {@link FormatError} if the logs change too many znodes. */
   add(content: Buffer): void {
-    const { zxid } = markIn(content);
+    const { zxid } = timedZxidIn(content);
     if (zxid <= this.#zxid) return;
     this.#zxid = zxid;
     const [type, session] = [transactionType(content), sessionIn(content)];

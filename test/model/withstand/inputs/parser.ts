@@ -1,7 +1,7 @@
 // A parser of external input, and the ways in which an input reaches it without a network or a host.
 
 import { type RequestJson, parseBody } from '../../../../src/clients/http.js';
-import type { HostReach } from '../../../../src/servers/host/run-script.js';
+import type { HostClient } from '../../../../src/servers/host/run-script.js';
 
 /** One kind of input, with the code that reads it. */
 export interface Parser {
@@ -37,7 +37,7 @@ export function isAccepted(result: unknown): boolean {
 export const signal: AbortSignal = new AbortController().signal;
 
 /** Hosts on which each script prints this. */
-export function printing(stdout: string): HostReach {
+export function printing(stdout: string): HostClient {
   const result = Promise.resolve({ kind: 'exited', status: 0, stdout, stderr: '' } as const);
   return { signal, transport: { run: () => result, close: () => Promise.resolve() } };
 }
@@ -46,7 +46,7 @@ export function printing(stdout: string): HostReach {
  * Hosts that report these lines `key=value`. Values are encoded after the mutation, so that it reaches their content. `␊` is a line
  * break within a value. Keys that end with `+` have Base64 as their value.
  */
-export function reporting(text: string): HostReach {
+export function reporting(text: string): HostClient {
   const lines = text.split('\n').map((line) => {
     const end = line.indexOf('=');
     const isBytes = line[end - 1] === '+';

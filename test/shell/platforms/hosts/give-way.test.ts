@@ -3,16 +3,16 @@ import { describe, expect, test } from 'vitest';
 import { localTransport } from '../../../../src/remote/local.js';
 import { quote } from '../../../../src/remote/quote.js';
 import { shellScript } from '../../../../src/remote/shell-file.js';
-import { givingWay } from '../../../../src/servers/host/low-priority.js';
+import { atLowPriority } from '../../../../src/servers/host/low-priority.js';
 
-const heavy = shellScript('set -u', givingWay(400e6));
+const heavy = shellScript('set -u', atLowPriority(400e6));
 
 // Only a kernel with CONFIG_SCHED_AUTOGROUP has priorities for sessions.
 describe.runIf(existsSync('/proc/self/autogroup'))('the priority of the session', () => {
   test.for([
     ['falls for much data', heavy, 10],
     ['falls beside a server in another session', `pid=${process.pid}; ${heavy}`, 10],
-    ['stays for few data', shellScript(givingWay(1e6)), 0],
+    ['stays for few data', shellScript(atLowPriority(1e6)), 0],
     ['stays if the server is in it', `pid=$$; ${heavy}`, 0],
     ['stays if it is older than the script', `sleep 2.1; sh -c ${quote(heavy)}`, 0],
   ] as const)('%s', async ([, script, nice], { signal }) => {

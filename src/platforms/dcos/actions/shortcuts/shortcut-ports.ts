@@ -4,11 +4,11 @@ import type { ClientReach } from '../../../../clients/zookeeper/access.js';
 import { observeService } from '../../../../clients/zookeeper/observe-service.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { pause } from '../../../../remote/pause.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import type { HostClient } from '../../../../servers/host/run-script.js';
 import type { MesosMasters } from '../../observe/services/mesos-leader.js';
 import { conditionOf } from '../../../../model/member-condition.js';
 
-export interface ShortcutPorts extends HostReach {
+export interface ShortcutPorts extends HostClient {
   readonly reach: ClientReach;
   readonly mesos: MesosMasters;
 }

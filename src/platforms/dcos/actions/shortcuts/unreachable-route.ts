@@ -4,7 +4,7 @@
 import type { StepShortcuts } from '../../../../engine/contract/dependent.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { portLibrary } from '../../../../servers/host/blocked-ports.js';
-import { type HostReach, runHostScript } from '../../../../servers/host/run-script.js';
+import { type HostClient, runHostScript } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import type { Evidence } from './shortcut-ports.js';
 
@@ -15,7 +15,7 @@ type Routes = StepShortcuts['routes'];
 
 const timeoutMs = 20_000;
 
-export function setRoutes(hosts: HostReach, routes: Routes): Promise<Evidence> {
+export function setRoutes(hosts: HostClient, routes: Routes): Promise<Evidence> {
   return Promise.all(
     routes.map(async ({ member, lost }) => {
       const script = shellScript(outputLibrary, portLibrary, ownRoute({ lost }), setRoute({}));
@@ -28,7 +28,7 @@ export function setRoutes(hosts: HostReach, routes: Routes): Promise<Evidence> {
 }
 
 /** Also after a stop at once, and also where `setRoutes` had no answer. It leaves each route of the operator alone. */
-export async function removeRoutes({ transport }: HostReach, routes: Routes): Promise<Evidence> {
+export async function removeRoutes({ transport }: HostClient, routes: Routes): Promise<Evidence> {
   const hosts = { transport, signal: new AbortController().signal };
   return Promise.all(
     routes.map(async ({ member, lost }) => {

@@ -8,7 +8,7 @@ import * as z from 'zod';
 import type { Address } from '../../../../model/ensemble.js';
 import { type RequestJson, requestJson, requestsOver } from '../../../../clients/http.js';
 import { quote } from '../../../../remote/quote.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import type { HostClient } from '../../../../servers/host/run-script.js';
 import { readPasswordFile } from '../../../../cluster-file/secret-file.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { connectorOver } from '../../../../servers/host/connections/cluster-connector.js';
@@ -92,7 +92,7 @@ export function mesosAccess(hosts: DcosHosts, loginPort = 443): MesosAccess {
 }
 
 async function login(
-  { cluster, transport, signal }: DcosHosts & HostReach,
+  { cluster, transport, signal }: DcosHosts & HostClient,
   port: number,
   through: readonly Address[],
 ): Promise<Token | NoToken> {

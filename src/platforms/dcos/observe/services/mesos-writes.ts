@@ -6,7 +6,7 @@ import type { HttpAnswer } from '../../../../clients/http.js';
 import { mesosRole, type MesosMasterReading } from '../../../../clients/mesos.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
-import { printed, readHost, type HostReach } from '../../../../servers/host/run-script.js';
+import { printed, readHost, type HostClient } from '../../../../servers/host/run-script.js';
 import { masterLibrary } from '../../shell-libraries.js';
 
 const readRegistrar = shellFile(new URL('../../shell/master/read-registrar.sh', import.meta.url));
@@ -26,7 +26,7 @@ const limitsMs = { check: [9000], gate: [9000], preflight: [9000, 30_000] } as c
  * journal can drop lines.
  */
 export async function withLastWrite(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   answer: HttpAnswer<MesosMasterReading>,
   asker: keyof typeof limitsMs = 'check',

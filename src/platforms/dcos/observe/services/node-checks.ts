@@ -4,7 +4,7 @@ import { jsonIn } from '../../../../model/json-text.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { nodeChecksLibrary } from '../../shell-libraries.js';
-import { type HostReach, printed, readHost } from '../../../../servers/host/run-script.js';
+import { type HostClient, printed, readHost } from '../../../../servers/host/run-script.js';
 import type { CheckTool } from '../../versions.js';
 
 const runChecks = shellFile(new URL('../../shell/master/run-checks.sh', import.meta.url), ['check_tool']);
@@ -33,7 +33,7 @@ export const checksSchema = {
 
 /** Runs the checks on a host. Read-only; never throws. An unreadable result is a fault. */
 export async function readNodeChecks(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   tool: CheckTool,
 ): Promise<CheckReading> {

@@ -8,7 +8,7 @@ import type { HttpAnswer, ServiceOptions } from '../../../../clients/http.js';
 import { mesosReplicas } from '../../../../clients/mesos.js';
 import type { GateMoment } from '../../../../engine/contract/platform.js';
 import { shellScript } from '../../../../remote/shell-file.js';
-import { type HostReach, runHostScript } from '../../../../servers/host/run-script.js';
+import { type HostClient, runHostScript } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { gateMarkLibrary } from '../../shell-libraries.js';
@@ -26,7 +26,7 @@ const timeoutMs = 9000;
 
 /** Reads what the gate needs of Exhibitor and Mesos, from all running members. Read-only; never rejects. */
 export async function readMasterServices(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   mesos: MesosMasters,
   moment: GateMoment,
 ): Promise<MasterReadings> {
@@ -68,7 +68,7 @@ export async function readMasterServices(
 }
 
 /** False also if the host was not read. */
-async function isHeldBack(hosts: HostReach, address: Address): Promise<boolean> {
+async function isHeldBack(hosts: HostClient, address: Address): Promise<boolean> {
   const script = shellScript(outputLibrary, gateMarkLibrary, 'has_valid_mark || say held yes');
   const answer = await runHostScript(hosts, address, script, { timeoutMs, onlyReads: true });
   return answer.kind === 'answered' && answer.values.get('held') === 'yes';

@@ -3,7 +3,7 @@ import { queryClusterStatus, queryOwnState } from '../../../../clients/exhibitor
 import type { RequestJson, ServiceOptions } from '../../../../clients/http.js';
 import { queryMesosMaster } from '../../../../clients/mesos.js';
 import type { ServiceStatus } from '../../../../engine/contract/service-status.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import type { HostClient } from '../../../../servers/host/run-script.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { clusterVersion } from '../../versions.js';
 import { agentsStatus } from './agents-status.js';
@@ -17,7 +17,7 @@ const timeoutMs = 4000;
 
 /** Reads the state of Exhibitor and Mesos on each master, and of the agents. Read-only; never rejects. */
 export async function serviceStatus(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   signalFor: (master: Address) => AbortSignal = () => hosts.signal,
 ): Promise<ServiceStatus> {
   const { cluster, signal } = hosts;

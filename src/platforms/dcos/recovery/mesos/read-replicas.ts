@@ -9,7 +9,7 @@ import { commandOutput } from '../../../../remote/command-output.js';
 import { copyAttempts, isRefusal, usualPatience } from '../../../../remote/copy-attempts.js';
 import { type ShellPart, shellFile, shellScript } from '../../../../remote/shell-file.js';
 import type { CommandResult } from '../../../../remote/transport.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import type { HostClient } from '../../../../servers/host/run-script.js';
 import { hostLines } from '../../../../servers/host/shell-libraries.js';
 import { checksumOf } from '../../../../servers/host/posix-checksum.js';
 import { masterLibrary } from '../../shell-libraries.js';
@@ -46,7 +46,7 @@ type NotRead = Exclude<Outcome, { readonly kind: 'done' }>;
 
 /** Read-only; never throws because of a host. */
 export async function fetchReplica(
-  hosts: HostReach,
+  hosts: HostClient,
   log: MesosLogName,
   { host, backup }: { readonly host: Address; readonly backup?: string | undefined },
 ): Promise<FetchedReplica | NotRead> {
@@ -77,7 +77,7 @@ export async function fetchReplica(
 
 /** After a break it continues at the offset. If the files have changed meanwhile, it begins anew. */
 async function fetchTar(
-  { transport, signal }: HostReach,
+  { transport, signal }: HostClient,
   host: Address,
   script: (arrivedBytes: number) => string,
 ): Promise<{ readonly result: CommandResult; readonly archive: Buffer }> {
@@ -126,7 +126,7 @@ export interface MesosLogsReading {
 
 /** Reads all replicas, and decides about each log. Read-only. */
 export async function readMesosLogs(
-  hosts: HostReach,
+  hosts: HostClient,
   masters: readonly Address[],
   source: RecoverySource,
 ): Promise<MesosLogsReading | NotRead> {

@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { recoveryHosts } from '../../../../../test/support/zookeeper/survivors.js';
 import { failed } from '../../../../engine/contract/outcome.js';
 import * as hostWork from '../../../../servers/recovery/run-on-hosts.js';
-import type { SiteWork } from '../../../../servers/recovery/recovery-driver.js';
+import type { RecoveryContext } from '../../../../servers/recovery/recovery-driver.js';
 import * as storing from '../../../../servers/recovery/copy/store-file.js';
 import * as reading from './read-replicas.js';
 import { keepMesosLogs, replaceMesosLogs } from './replace-replicas.js';
@@ -19,7 +19,7 @@ const workWith = (mesosLogs: readonly object[]) =>
     targets: ['zk1', 'zk2', 'zk3'],
     recovery: { mesosLogs },
     context: { outputs: { mesosLogs } },
-  }) as unknown as SiteWork;
+  }) as unknown as RecoveryContext;
 const whole = { kind: 'fetched', state: { kind: 'whole', position: 7 }, archive: Buffer.from('tar') };
 
 test.each<[string, object, string, object?, boolean?]>([

@@ -6,7 +6,7 @@ import type { TaskOutputs } from '../../../../engine/contract/task-data.js';
 import { invariant } from '../../../../model/invariant.js';
 import { type ShellPart, shellFile } from '../../../../remote/shell-file.js';
 import { onEachHost, recoveryScript, runOn } from '../../../../servers/recovery/run-on-hosts.js';
-import type { SiteWork } from '../../../../servers/recovery/recovery-driver.js';
+import type { RecoveryContext } from '../../../../servers/recovery/recovery-driver.js';
 import { bufferSource, storeFile } from '../../../../servers/recovery/copy/store-file.js';
 import { knownServer } from '../../../../servers/host/cluster-spec.js';
 import { stopLibrary } from '../../shell-libraries.js';
@@ -32,7 +32,7 @@ export async function keepMesosLogs({
   hosts,
   recovery,
   targets,
-}: SiteWork): Promise<Outcome & { readonly outputs?: TaskOutputs }> {
+}: RecoveryContext): Promise<Outcome & { readonly outputs?: TaskOutputs }> {
   const script = mesosLogNames.map((log) => [replicaLibrary(log), stopLibrary, keepReplicaFile({})]);
   const kept = await onEachHost(targets, (address) =>
     runOn(hosts, address, script, { limitMs: replicaLimitMs }),
@@ -55,12 +55,12 @@ function changedLog(log: MesosLogName): Outcome {
 }
 
 /** What `keepMesosLogs` has decided. */
-export function decidedFates({ context: { outputs } }: SiteWork): readonly MesosLogFate[] {
+export function decidedFates({ context: { outputs } }: RecoveryContext): readonly MesosLogFate[] {
   invariant(outputs.mesosLogs !== undefined, "Mesos' logs are compared before they are replaced");
   return outputs.mesosLogs;
 }
 
-export async function replaceMesosLogs(work: SiteWork): Promise<Outcome> {
+export async function replaceMesosLogs(work: RecoveryContext): Promise<Outcome> {
   const evidence: string[] = [];
   for (const fate of decidedFates(work)) {
     const outcome = await replaceLog(work, fate);
@@ -70,7 +70,7 @@ export async function replaceMesosLogs(work: SiteWork): Promise<Outcome> {
   return { kind: 'done', evidence };
 }
 
-async function replaceLog({ hosts, targets }: SiteWork, fate: MesosLogFate): Promise<Outcome> {
+async function replaceLog({ hosts, targets }: RecoveryContext, fate: MesosLogFate): Promise<Outcome> {
   const libraries = (checksum: string): ShellPart => [
     replicaLibrary(fate.log),
     stopLibrary,

@@ -7,7 +7,7 @@ import { masterShell } from '../../../../../test/support/dcos/master-shell.js';
 import { realReplica } from '../../../../../test/support/dcos/real-replica.js';
 import { contentOf, putFiles } from '../../../../../test/support/zookeeper/folder-content.js';
 import { shellFile, type ShellPart, shellScript } from '../../../../remote/shell-file.js';
-import { setAsideLibrary } from '../../../../servers/storage/retention/keep-or-delete.js';
+import { keepOrDeleteLibrary } from '../../../../servers/storage/retention/keep-or-delete.js';
 import { claimFile } from '../../../../servers/recovery/run-on-hosts.js';
 import { startLibrary, stopLibrary } from '../../shell-libraries.js';
 import { replicaLibrary } from '../mesos/read-replicas.js';
@@ -32,7 +32,7 @@ function master(state = 'inactive', claim = 'run') {
     replicaLibrary('registry'),
     stopLibrary,
     startLibrary,
-    setAsideLibrary,
+    keepOrDeleteLibrary,
     unused,
     claimFile({ run: 'run' }),
   ];

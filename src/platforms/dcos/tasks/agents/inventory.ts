@@ -7,13 +7,13 @@ import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { singleConnections } from '../../../../remote/transport.js';
 import { compact } from '../../../../model/compact.js';
-import { runHostScript, type HostAnswer, type HostReach } from '../../../../servers/host/run-script.js';
+import { runHostScript, type HostAnswer, type HostClient } from '../../../../servers/host/run-script.js';
 import type { DcosCluster, DcosHosts } from '../../cluster-file.js';
 import type { MesosAccess } from '../../observe/services/mesos-access.js';
 import { isRegistered } from './registration.js';
 
 /** The masters that know the agents, and how to reach them. */
-export interface AgentSources extends DcosHosts, HostReach {
+export interface AgentSources extends DcosHosts, HostClient {
   readonly access: MesosAccess;
   readonly masters: readonly Address[];
   /**
@@ -212,7 +212,7 @@ export function downIn({ agents }: Inventory): AgentsLeft {
 }
 
 /** How scripts reach agents. There can be thousands of them, so no connection stays open. */
-export function agentReach({ transport, signal }: HostReach): HostReach {
+export function agentReach({ transport, signal }: HostClient): HostClient {
   return { transport: singleConnections(transport), signal };
 }
 
@@ -235,7 +235,7 @@ export async function deadAmong(
 
 /** The agents whose Mesos port `master` does not reach, or why it has not tried. */
 export async function unreachedFrom(
-  hosts: HostReach,
+  hosts: HostClient,
   master: Address,
   agents: readonly Address[],
 ): Promise<ReadonlySet<Address> | { readonly reason: string }> {

@@ -5,7 +5,7 @@ import { isIPv4 } from 'node:net';
 import { findMesosLeader } from '../../../../clients/mesos-inventory.js';
 import { notOk, ok, type OrProblem } from '../../../../engine/contract/host-problem.js';
 import type { Address } from '../../../../model/ensemble.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import type { HostClient } from '../../../../servers/host/run-script.js';
 import type { AgentsContext, ClusterAgents, EarlierRuns } from '../../../contract/cluster-agents.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { runOnBootstrap } from '../configuration/configuration-job.js';
@@ -23,7 +23,7 @@ import { leaderQuestions } from './leader-questions.js';
 import { inspectAgents, type JudgeActivity, runRound } from './round.js';
 import type { AgentRound } from './update-agent.js';
 
-type Hosts = DcosHosts & HostReach;
+type Hosts = DcosHosts & HostClient;
 
 /** Reads the configuration of the masters and the inventory. Read-only. */
 export async function openAgents(hosts: Hosts, earlier: EarlierRuns): Promise<OrProblem<ClusterAgents>> {

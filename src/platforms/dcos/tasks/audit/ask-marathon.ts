@@ -4,7 +4,7 @@ import * as z from 'zod';
 import type { RequestJson, HttpAnswer } from '../../../../clients/http.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { quote } from '../../../../remote/quote.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import type { HostClient } from '../../../../servers/host/run-script.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { curlOnHost } from '../../observe/services/curl-on-host.js';
 import type { MesosAccess } from '../../observe/services/mesos-access.js';
@@ -25,7 +25,7 @@ const timeoutMs = 45_000;
 
 /** Asks one master. It forwards the request to the leader of Marathon. Never rejects. */
 export async function askMarathon(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   access: MesosAccess,
   master: Address,
 ): Promise<HttpAnswer<readonly MarathonDefinition[]>> {

@@ -4,7 +4,7 @@ import { resolveName } from '../../../../clients/dns.js';
 import type { AddressAudit, AuditFinding } from '../../../contract/address-audit.js';
 import { alsoWithoutRun, type Task, type TaskContext } from '../../../../engine/contract/task.js';
 import type { Address } from '../../../../model/ensemble.js';
-import { runHostScript, type HostReach } from '../../../../servers/host/run-script.js';
+import { runHostScript, type HostClient } from '../../../../servers/host/run-script.js';
 import { agentReach, deadAmong, readInventory } from '../agents/inventory.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
@@ -38,7 +38,7 @@ const maxHosts = 16;
  * hosts that leave, unless `addresses` has all masters. A host can name its own address.
  */
 export async function auditCluster(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   addresses: readonly Address[],
   {
     progress,
@@ -148,7 +148,7 @@ function isComplete(findings: readonly AuditFinding[]): boolean {
 
 /** Every master has the same apps, so the first answer is enough. */
 async function findInMarathon(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   access: MesosAccess,
   masters: readonly Address[],
   addresses: readonly Address[],

@@ -4,7 +4,7 @@ import { requestText, type HttpAnswer } from '../../../../clients/http.js';
 import { observeTls, type TlsReading } from '../../../../clients/tls.js';
 import type { Task } from '../../../../engine/contract/task.js';
 import type { Address } from '../../../../model/ensemble.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import type { HostClient } from '../../../../servers/host/run-script.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { waitUntilReady } from '../../../../servers/host/wait-until-ready.js';
 import { certificateFaults, certificatesIn, minValidMs, readCertificates } from './component-certificates.js';
@@ -58,7 +58,7 @@ function inLines(faults: readonly HostProblem[]): readonly string[] {
 
 /** `notes` say what was compared. They are true only if there are no problems. */
 async function compareMasters(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   order: CertificatesOrder,
 ): Promise<Pick<CheckResult, 'problems' | 'notes'>> {
   const { cluster } = hosts;
@@ -80,7 +80,7 @@ async function compareMasters(
 }
 
 async function authorityFaults(
-  hosts: HostReach,
+  hosts: HostClient,
   { masters, newMembers }: CertificatesOrder,
   authority: string,
 ): Promise<readonly HostProblem[]> {

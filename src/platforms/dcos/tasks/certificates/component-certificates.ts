@@ -4,7 +4,7 @@ import { hostFault, type HostProblem } from '../../../../engine/contract/host-pr
 import type { Address } from '../../../../model/ensemble.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
-import { type HostReach, type KnownHost, printed, readHost } from '../../../../servers/host/run-script.js';
+import { type HostClient, type KnownHost, printed, readHost } from '../../../../servers/host/run-script.js';
 import type { HostUnknown } from '../../../../engine/contract/observation.js';
 
 const readFiles = shellFile(new URL('../../shell/certificates/read-certificates.sh', import.meta.url), [
@@ -30,7 +30,7 @@ export type CertificatesReading = KnownHost<z.infer<typeof certificatesSchema>> 
 const script = shellScript(outputLibrary, readFiles({ certificates: folder }));
 
 /** Reads the certificates of a master. Never throws. */
-export function readCertificates(hosts: HostReach, address: Address): Promise<CertificatesReading> {
+export function readCertificates(hosts: HostClient, address: Address): Promise<CertificatesReading> {
   return readHost(hosts, address, script, certificatesSchema, { timeoutMs: 20_000 });
 }
 

@@ -8,7 +8,7 @@ import { createHash, createPrivateKey, createPublicKey, type KeyObject, X509Cert
 import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { readSecretFile } from '../../../../cluster-file/secret-file.js';
-import { runHostScript, type HostReach, textAt } from '../../../../servers/host/run-script.js';
+import { runHostScript, type HostClient, textAt } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { pathInFolder, readBootstrapConfig } from '../configuration/genconf-files.js';
@@ -42,7 +42,7 @@ export type KeyOnHost =
 const timeoutMs = 30_000;
 
 /** Reads config.yaml and the certificate on the bootstrap node. Never throws. */
-export async function configuredAuthority(hosts: DcosHosts & HostReach): Promise<ConfiguredAuthority> {
+export async function configuredAuthority(hosts: DcosHosts & HostClient): Promise<ConfiguredAuthority> {
   const { address, directory } = hosts.cluster.bootstrap;
   const config = await readBootstrapConfig(hosts);
   if (config.kind === 'unknown') return config;
@@ -60,7 +60,7 @@ export async function configuredAuthority(hosts: DcosHosts & HostReach): Promise
 const readScript = shellScript(outputLibrary, readKey({ key_file: authorityKeyPath }));
 
 /** Reads the public half of the key on a host. The private key stays there. Never throws. */
-export async function readKeyOnHost(hosts: HostReach, address: Address): Promise<KeyOnHost> {
+export async function readKeyOnHost(hosts: HostClient, address: Address): Promise<KeyOnHost> {
   const answer = await runHostScript(hosts, address, readScript, { timeoutMs });
   if (answer.kind === 'unknown') return { kind: 'unknown', reason: answer.reason };
   const mode = answer.values.get('mode');
@@ -98,7 +98,7 @@ export const keyRemedy: string = `name a file with the key in the cluster file (
  * other.
  */
 export async function findKey(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   masters: readonly Address[],
   wanted: string,
 ): Promise<FoundKey> {
@@ -133,7 +133,11 @@ const placeScript = shellScript(outputLibrary, placeKey({ key_file: authorityKey
 const removeScript = shellScript(removeKey({ key_file: authorityKeyPath }));
 
 /** Copies the key to a host, or removes it when `pem` is null. The result is the error; null: none. */
-export async function putKey(hosts: HostReach, address: Address, pem: string | null): Promise<string | null> {
+export async function putKey(
+  hosts: HostClient,
+  address: Address,
+  pem: string | null,
+): Promise<string | null> {
   const options = { timeoutMs, stdin: pem ?? '' };
   const answer = await runHostScript(hosts, address, pem === null ? removeScript : placeScript, options);
   return answer.kind === 'unknown' ? answer.reason : null;

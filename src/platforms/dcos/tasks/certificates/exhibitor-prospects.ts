@@ -9,7 +9,7 @@ import { hostFault, type HostProblem } from '../../../../engine/contract/host-pr
 import type { HostUnknown } from '../../../../engine/contract/observation.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { quote } from '../../../../remote/quote.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import type { HostClient } from '../../../../servers/host/run-script.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import type { DcosCluster, DcosHosts } from '../../cluster-file.js';
 import { readBootstrapConfig } from '../configuration/genconf-files.js';
@@ -34,7 +34,7 @@ export type Prospect = { readonly address: Address } & (
   | { readonly kind: 'silent'; readonly reason: string }
 );
 
-type Hosts = DcosHosts & HostReach;
+type Hosts = DcosHosts & HostClient;
 
 /** The CA that new masters will ask. `none`: they ask no CA, or can't verify one. */
 type CaSetup =

@@ -9,7 +9,7 @@ import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import {
-  type HostReach,
+  type HostClient,
   type KnownHost,
   printed,
   readHost,
@@ -56,7 +56,7 @@ export function hasCertificates({ file }: ExhibitorTls): boolean {
 
 /** Reads these hosts, in their order. Never throws. */
 export function readExhibitorTls(
-  hosts: HostReach,
+  hosts: HostClient,
   addresses: readonly Address[],
 ): Promise<readonly (ExhibitorTls | HostUnknown)[]> {
   const script = shellScript(outputLibrary, readTls({ certificates: exhibitorArtifacts }));
@@ -67,7 +67,7 @@ const fileSchema = z.object({ text: printed.text.transform((text) => text.trim()
 
 /** Reads a root certificate or a preshared key. A missing file has an empty text. Never throws. */
 export function readCaFile(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   file: string,
 ): Promise<KnownHost<{ readonly text: string }> | HostUnknown> {
@@ -96,7 +96,7 @@ const unverified = new Set([51, 60]);
  * of mesosphere/dcos-bootstrap-ca. Never throws.
  */
 export async function askBootstrapCa(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   { url, root }: BootstrapCa,
   key: string,
@@ -117,7 +117,7 @@ export async function askBootstrapCa(
 
 /** Copies the preshared key to a host. The result is the error; null: none. */
 export async function putPresharedKey(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   key: string,
 ): Promise<string | null> {

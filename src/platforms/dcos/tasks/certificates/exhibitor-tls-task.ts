@@ -4,7 +4,7 @@ import { hostFault, type HostProblem } from '../../../../engine/contract/host-pr
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { Task } from '../../../../engine/contract/task.js';
 import type { Address } from '../../../../model/ensemble.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import type { HostClient } from '../../../../servers/host/run-script.js';
 import { failed } from '../../../../engine/contract/outcome.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import {
@@ -38,7 +38,7 @@ export interface ExhibitorTlsOrder {
   readonly masters: readonly Address[];
 }
 
-type Hosts = DcosHosts & HostReach;
+type Hosts = DcosHosts & HostClient;
 
 /**
  * The task after the generator and before the first step of a stage: copies the preshared key of the bootstrap

@@ -5,7 +5,7 @@ import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import type { DcosCluster } from '../../cluster-file.js';
 import { clusterVersion } from '../../versions.js';
-import { type HostReach, type KnownHost, printed, readHost } from '../../../../servers/host/run-script.js';
+import { type HostClient, type KnownHost, printed, readHost } from '../../../../servers/host/run-script.js';
 import type { HostUnknown } from '../../../../engine/contract/observation.js';
 
 const readDigests = shellFile(new URL('../../shell/certificates/read-identity.sh', import.meta.url), [
@@ -41,7 +41,7 @@ const script = shellScript(
 );
 
 /** Reads the identity of a master. Never throws. */
-export function readIdentity(hosts: HostReach, address: Address): Promise<Identity | HostUnknown> {
+export function readIdentity(hosts: HostClient, address: Address): Promise<Identity | HostUnknown> {
   return readHost(hosts, address, script, identitySchema, { timeoutMs: 20_000 });
 }
 

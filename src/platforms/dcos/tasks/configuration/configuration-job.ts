@@ -9,13 +9,13 @@ import { type TaskOutputs, taskOutputsSchema } from '../../../../engine/contract
 import { type Address, addressesIn, byCodeUnit, type Ensemble } from '../../../../model/ensemble.js';
 import type { Stage } from '../../../../planner/plan.js';
 import { jsonIn } from '../../../../model/json-text.js';
-import { runHostScript, type HostAnswer, type HostReach } from '../../../../servers/host/run-script.js';
+import { runHostScript, type HostAnswer, type HostClient } from '../../../../servers/host/run-script.js';
 import type { DcosHosts } from '../../cluster-file.js';
 import { readConfigScript, writeStateScript } from './bootstrap-scripts.js';
 import { type MasterConfiguration, readMasterConfiguration } from './master-configuration.js';
 import type { HostUnknown } from '../../../../engine/contract/observation.js';
 
-export interface ConfigurationJob extends DcosHosts, HostReach {
+export interface ConfigurationJob extends DcosHosts, HostClient {
   readonly context: TaskContext;
   /** The masters before the stage. */
   readonly present: readonly Address[];
@@ -110,7 +110,7 @@ export async function writeState(
  * node.
  */
 export async function runOnBootstrap(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   script: string,
   input?: string,
 ): Promise<HostAnswer> {

@@ -1,7 +1,7 @@
 // The files of `genconf/` on the bootstrap node, as the generator reads them.
 
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
-import { runHostScript, type HostReach, textAt } from '../../../../servers/host/run-script.js';
+import { runHostScript, type HostClient, textAt } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { yamlIn } from '../../../../cluster-file/yaml-text.js';
 import type { DcosHosts } from '../../cluster-file.js';
@@ -21,7 +21,7 @@ interface Unknown {
 
 /** Reads `genconf/config.yaml`. Never throws. */
 export async function readBootstrapConfig(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
 ): Promise<{ readonly kind: 'known'; readonly config: ConfigDocument } | Unknown> {
   const { address, directory } = hosts.cluster.bootstrap;
   const file = `${directory}/genconf/config.yaml`;
@@ -65,7 +65,7 @@ export type DetectScripts = ReadonlyMap<string, string>;
 
 /** Reads the scripts that config.yaml names. A missing one is empty. Never throws. */
 export async function readDetectScripts(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
   { content }: ConfigDocument,
 ): Promise<{ readonly kind: 'known'; readonly scripts: DetectScripts } | Unknown> {
   const { address, directory } = hosts.cluster.bootstrap;
@@ -101,7 +101,7 @@ export async function readDetectScripts(
 
 /** Reads config.yaml and the scripts that it names. Never throws. */
 export async function readGenconfFiles(
-  hosts: DcosHosts & HostReach,
+  hosts: DcosHosts & HostClient,
 ): Promise<
   | { readonly kind: 'known'; readonly content: ConfigDocument['content']; readonly scripts: DetectScripts }
   | Unknown

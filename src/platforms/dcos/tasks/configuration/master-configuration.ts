@@ -5,7 +5,7 @@ import { type Address, byCodeUnit } from '../../../../model/ensemble.js';
 import { jsonIn } from '../../../../model/json-text.js';
 import { yamlIn } from '../../../../cluster-file/yaml-text.js';
 import { masterListIn } from '../agents/agent-host.js';
-import { runHostScript, type HostReach } from '../../../../servers/host/run-script.js';
+import { runHostScript, type HostClient } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import type { ConfigDocument } from './config-yaml.js';
@@ -46,7 +46,7 @@ const userConfigSchema: z.ZodType<UserConfig> = z.record(z.string(), z.coerce.st
 
 /** Reads the master's configuration, and requests `upgradeUrl` from there. Never throws. */
 export async function readMasterConfiguration(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   upgradeUrl: string | null,
 ): Promise<MasterConfiguration | HostUnknown> {

@@ -1,4 +1,4 @@
-import { runHostScript, type HostReach } from '../../../../servers/host/run-script.js';
+import { runHostScript, type HostClient } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { cockroachLibrary } from '../../shell-libraries.js';
@@ -21,7 +21,10 @@ export function storesOf(cluster: Pick<DcosCluster, 'dcos'>) {
 }
 
 /** Asks one survivor for CockroachDB, and every running master for etcd. Never throws. */
-export async function readStores(hosts: DcosHosts & HostReach, departure: Departure): Promise<StoresReading> {
+export async function readStores(
+  hosts: DcosHosts & HostClient,
+  departure: Departure,
+): Promise<StoresReading> {
   const stores = storesOf(hosts.cluster);
   const [cockroach, etcd] = await Promise.all([
     stores.cockroach ? readCockroach(hosts, departure) : null,
@@ -31,7 +34,7 @@ export async function readStores(hosts: DcosHosts & HostReach, departure: Depart
 }
 
 /** One node reports all nodes, so the first answer is enough. */
-async function readCockroach(hosts: HostReach, departure: Departure): Promise<CockroachReading> {
+async function readCockroach(hosts: HostClient, departure: Departure): Promise<CockroachReading> {
   const reasons: string[] = [];
   for (const address of survivorsOf(departure)) {
     const answer = await runHostScript(hosts, address, cockroachScript, { timeoutMs });
@@ -42,7 +45,7 @@ async function readCockroach(hosts: HostReach, departure: Departure): Promise<Co
   return { kind: 'unknown', reason: `no master reports the nodes: ${reasons.join('; ')}` };
 }
 
-function readEtcd(hosts: HostReach, { masters, down }: Departure): Promise<readonly EtcdView[]> {
+function readEtcd(hosts: HostClient, { masters, down }: Departure): Promise<readonly EtcdView[]> {
   const running = masters.filter((address) => !down.includes(address));
   return mapConcurrent(running, async (address): Promise<EtcdView> => {
     const answer = await runHostScript(hosts, address, etcdScript, { timeoutMs });

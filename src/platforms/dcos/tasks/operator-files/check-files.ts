@@ -9,7 +9,7 @@ import {
 } from '../../../../engine/contract/host-problem.js';
 import type { HostUnknown } from '../../../../engine/contract/observation.js';
 import { type Address, addressesIn } from '../../../../model/ensemble.js';
-import type { HostReach } from '../../../../servers/host/run-script.js';
+import type { HostClient } from '../../../../servers/host/run-script.js';
 import { mapConcurrent } from '../../../../remote/map-concurrent.js';
 import { installedHosts, type ListedPlan, runningMasters } from '../agents/agent-rounds.js';
 import type { DcosHosts } from '../../cluster-file.js';
@@ -18,7 +18,7 @@ import { chooseFiles, fileAt, obstacleWords, pathsInWords } from './choose-files
 import { otherKinds, otherPlaces } from './places.js';
 import { type HostFiles, readHostFiles, readMissingPaths } from './read-files.js';
 
-type Subject = DcosHosts & HostReach & { readonly plan: ListedPlan };
+type Subject = DcosHosts & HostClient & { readonly plan: ListedPlan };
 
 /** For the preflight, whose journal has notes instead of hints. Read-only; never throws. */
 export async function checkOperatorFiles(subject: Subject): Promise<CheckResult> {

@@ -9,7 +9,7 @@ import { failed } from '../../../../engine/contract/outcome.js';
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
-import { type HostReach, printed, readHost } from '../../../../servers/host/run-script.js';
+import { type HostClient, printed, readHost } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { chooseFiles, obstacleWords, pathsInWords } from './choose-files.js';
 import { type HostFiles, type OperatorFile, readHostFiles, readMissingPaths } from './read-files.js';
@@ -32,7 +32,7 @@ const placedSchema = z.object({ unknownOwners: printed.texts });
  * a host that loses its disk during the run gets the files again. Safe to repeat; never throws.
  */
 export async function copyOperatorFiles(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   masters: readonly Address[],
 ): Promise<Outcome> {
@@ -71,7 +71,7 @@ export async function copyOperatorFiles(
 }
 
 async function copyFile(
-  hosts: HostReach,
+  hosts: HostClient,
   from: Address,
   to: Address,
   { path, digest }: OperatorFile,

@@ -5,7 +5,7 @@ import * as z from 'zod';
 import type { HostUnknown } from '../../../../engine/contract/observation.js';
 import type { Address } from '../../../../model/ensemble.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
-import { type HostReach, type KnownHost, printed, readHost } from '../../../../servers/host/run-script.js';
+import { type HostClient, type KnownHost, printed, readHost } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { masterLibrary } from '../../shell-libraries.js';
 import { copiedPlaces, type OtherKind, otherKinds } from './places.js';
@@ -77,7 +77,7 @@ const filesSchema = z
 
 /** Read-only; never throws. */
 export function readHostFiles(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
 ): Promise<KnownHost<HostFiles> | HostUnknown> {
   const script = shellScript(masterLibrary, listFiles({ own_address: address, patterns: copiedPlaces }));
@@ -86,7 +86,7 @@ export function readHostFiles(
 
 /** Which of the paths that the files of `masters` mention are missing on `address`. Read-only; never throws. */
 export async function readMissingPaths(
-  hosts: HostReach,
+  hosts: HostClient,
   address: Address,
   masters: readonly HostFiles[],
 ): Promise<KnownHost<{ readonly missing: readonly string[] }> | HostUnknown> {

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { hostFault, type HostProblem } from '../../../../engine/contract/host-problem.js';
 import { type Address, addressesIn } from '../../../../model/ensemble.js';
 import type { NewConfiguration, Plan } from '../../../../planner/plan.js';
-import { runHostScript, type HostReach, textAt } from '../../../../servers/host/run-script.js';
+import { runHostScript, type HostClient, textAt } from '../../../../servers/host/run-script.js';
 import { outputLibrary } from '../../../../servers/host/shell-libraries.js';
 import { shellFile, shellScript } from '../../../../remote/shell-file.js';
 import { restartFactsOf, rollingWorkOf, stageOf } from '../../../../planner/work/stage-work.js';
@@ -29,7 +29,7 @@ import { stagesOfChange } from '../../../../planner/work/added-restarts.js';
 
 const tryIpDetect = shellFile(new URL('../../shell/preflight/try-ip-detect.sh', import.meta.url));
 
-type Hosts = DcosHosts & HostReach;
+type Hosts = DcosHosts & HostClient;
 
 /**
  * The plan with the change that its restarts roll out. Other plans stay as they are. Read-only; never throws.

@@ -1,7 +1,7 @@
 // Which files of `version-2` restore a server.
 
 import { logsAfter, newestFirst, parseFileName } from '../../../../servers/storage/disk/disk-files.js';
-import { lackingSpace, lackWords, type SpaceUse } from '../../../../servers/host/free-space.js';
+import { lackingSpace, formatLackOfSpace, type SpaceUse } from '../../../../servers/host/free-space.js';
 
 /** A snapshot, a transaction log or the folder of a backup, with its size. `disk` identifies its file system. */
 export interface DataFile {
@@ -45,7 +45,7 @@ export function lackOfSpace(
     bytes: bytesOn(space.device, [...files, ...files, ...larger]),
   }));
   const [lack] = lackingSpace(uses);
-  return lack === undefined ? null : `${lackWords(lack, 'needs')}: twice the size of the copies`;
+  return lack === undefined ? null : `${formatLackOfSpace(lack, 'needs')}: twice the size of the copies`;
 }
 
 /** By how much the largest of the listed snapshots exceeds the copied ones. Empty if it does not. */

@@ -32,7 +32,7 @@ async function backUpBeside(earlier: readonly string[], freeKiB: number, further
 /** No server runs here. earlier-backups.test.ts has that decision. */
 function assumeAllContained(): void {
   const judge = vi
-    .spyOn(earlierBackups, 'judgeEarlierBackups')
+    .spyOn(earlierBackups, 'verifyEarlierBackups')
     .mockImplementation(async (...[, , , names]) => ({ contained: names, others: [] }));
   onTestFinished(() => judge.mockRestore());
 }

@@ -9,7 +9,7 @@ import { shellFile } from '../../../../remote/shell-file.js';
 import type { Transport } from '../../../../remote/transport.js';
 import { hostDisk } from '../../../../servers/storage/disk/host-disk.js';
 import { type DiskReading, readDisk } from '../../../../servers/storage/disk/read-disk.js';
-import type { RecentReadings } from '../../../../servers/storage/disk/scan-cache.js';
+import type { ScanCache } from '../../../../servers/storage/disk/scan-cache.js';
 import { spaceLibrary, spaceSchema } from '../../../../servers/host/free-space.js';
 import { printed, readHost } from '../../../../servers/host/run-script.js';
 import type { Cluster, ClusterHosts } from '../../cluster-file/cluster-file.js';
@@ -17,15 +17,18 @@ import { hostScript } from '../../../../servers/member/host-script.js';
 import { type HostView, viewOf, clientReach } from '../../observe/host-view.js';
 import { dataFile, filesToKeep, largerSnapshot, megabytes, roomFor } from './backup-files.js';
 import { backupsFolder, backupsLibrary } from '../../../../servers/storage/copies/backup-folder.js';
-import { addServedBackups, backupLine } from '../../../../servers/storage/history/contained-backups-znode.js';
-import { type DiskSite, servingLeader } from '../../../../servers/storage/history/ensemble-history.js';
-import { diskOwnerOf, diskSiteOf } from '../../../../servers/storage/disk-access.js';
-import { siteObserver } from '../../../../servers/member/cluster-observer.js';
-import { judgeEarlierBackups } from './earlier-backups.js';
+import {
+  addContainedBackups,
+  backupLine,
+} from '../../../../servers/storage/history/contained-backups-znode.js';
+import { servingLeader } from '../../../../servers/storage/history/ensemble-history.js';
+import { type DiskAccess, diskOwnerOf, diskAccessOf } from '../../../../servers/storage/disk-access.js';
+import { clusterObserver } from '../../../../servers/member/cluster-observer.js';
+import { verifyEarlierBackups } from './earlier-backups.js';
 import { movesIn } from '../../../../planner/work/stage-work.js';
 import type { Move } from '../../../../planner/work/move.js';
 import { carryBackup } from './carry-backup.js';
-import { givingWay } from '../../../../servers/host/low-priority.js';
+import { atLowPriority } from '../../../../servers/host/low-priority.js';
 import { sizeOf } from '../../../../servers/storage/disk/disk-files.js';
 
 const listDataFiles = shellFile(new URL('./shell/list-data-files.sh', import.meta.url));
@@ -54,7 +57,7 @@ export function backupTasks(
   cluster: Cluster,
   transport: Transport,
   { from, down, size, stages = [] }: Pick<Plan, 'from' | 'down' | 'size'> & Partial<Pick<Plan, 'stages'>>,
-  readings?: RecentReadings,
+  readings?: ScanCache,
 ): RunTasks {
   const members = from.map(({ address }) => address).filter((address) => !down.includes(address));
   let attempts: readonly Attempt[] | null = null;
@@ -67,8 +70,8 @@ export function backupTasks(
     perform: async (context) => {
       const { signal } = context;
       const reach = clientReach(cluster);
-      const { observeWithSettings } = siteObserver(cluster, transport, reach);
-      const hosts = diskSiteOf({ cluster, transport, signal }, reach, (address) =>
+      const { observeWithSettings } = clusterObserver(cluster, transport, reach);
+      const hosts = diskAccessOf({ cluster, transport, signal }, reach, (address) =>
         observeWithSettings(address, signal),
       );
       const say = (text: string): void => context.progress({ kind: 'note', text });
@@ -129,11 +132,11 @@ async function onNewMachine(
 
 /** If this fails, later runs ask the logs, and keep each backup about which these say nothing. */
 async function listAsServed(
-  site: DiskSite,
+  access: DiskAccess,
   members: readonly Address[],
   made: readonly Attempt[],
 ): Promise<void> {
-  const services = await Promise.all(members.map(site.observeService));
+  const services = await Promise.all(members.map(access.observeService));
   const leader = servingLeader(services);
   const serving = services.flatMap((one) => (one === leader || one.mode === 'follower' ? [one.address] : []));
   const lines = made.flatMap((attempt) =>
@@ -141,7 +144,7 @@ async function listAsServed(
       ? attempt.runs.map((run) => backupLine(run, attempt.backup.host))
       : [],
   );
-  if (leader !== undefined) await addServedBackups(site, leader.address, lines);
+  if (leader !== undefined) await addContainedBackups(access, leader.address, lines);
 }
 
 /** One backup is enough: it restores every member. */
@@ -170,7 +173,7 @@ const listSchema = z.object({
 const keptSchema = z.object({ folder: printed.text, logFolder: printed.text });
 
 async function keepFiles(
-  hosts: DiskSite,
+  hosts: DiskAccess,
   host: HostView,
   reading: DiskReading,
   { run, members }: { readonly run: string; readonly members: readonly Address[] },
@@ -195,7 +198,7 @@ async function keepFiles(
   if (files.length === 0) return fail(`no data in ${host.dataDirectory}/version-2`);
   const earlier = listed.earlier.map(dataFile);
   const names = earlier.flatMap(({ name }) => (name === run ? [] : [name]));
-  const { contained, others } = await judgeEarlierBackups(hosts, members, diskOwnerOf(host), names);
+  const { contained, others } = await verifyEarlierBackups(hosts, members, diskOwnerOf(host), names);
   const staying = backupClause(
     others,
     'kept the backup of',
@@ -214,7 +217,7 @@ async function keepFiles(
   const damaged =
     damage?.kind === 'gap' || damage?.kind === 'unreadable' ? `; it is not intact: ${damage.reason}` : '';
   const stdin = files.map(({ name }) => `${name}\n`).join('');
-  const priority = givingWay(sizeOf(needed.map(({ file }) => file)));
+  const priority = atLowPriority(sizeOf(needed.map(({ file }) => file)));
   const script = hostScript(host, backupsLibrary, priority, copyDataFiles({ obsolete, outdated, run }));
   const kept = await readHost(hosts, dial, script, keptSchema, {
     timeoutMs: timeoutMs + bytes * copyMsPerByte,

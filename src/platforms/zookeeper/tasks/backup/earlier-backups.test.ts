@@ -14,7 +14,7 @@ import {
   served,
 } from '../../../../../test/support/zookeeper/recorded-histories.js';
 import * as servedBackups from '../../../../servers/storage/history/contained-backups-znode.js';
-import { judgeEarlierBackups } from './earlier-backups.js';
+import { verifyEarlierBackups } from './earlier-backups.js';
 
 const histories = { early, served, lost, anew, doubtful, ahead: { ...served, currentEpoch: '4' } };
 
@@ -33,12 +33,12 @@ function judge(names: readonly string[], listed: readonly string[] = [], modes: 
       Object.entries(histories).map(([run, files]) => [`zk1/${run}`, memoryDisk('zk1', files, backups)]),
     ),
   });
-  const spy = vi.spyOn(servedBackups, 'readServedBackups').mockResolvedValue(listed);
+  const spy = vi.spyOn(servedBackups, 'readContainedBackups').mockResolvedValue(listed);
   onTestFinished(() => spy.mockRestore());
-  const site = standInSite(modes);
-  const owner = site.ownerOf('zk1');
+  const access = standInSite(modes);
+  const owner = access.ownerOf('zk1');
   assert(owner !== undefined);
-  return judgeEarlierBackups(site, ['zk1', 'zk2'], owner, names);
+  return verifyEarlierBackups(access, ['zk1', 'zk2'], owner, names);
 }
 
 test('only backups that the served history contains may go, the oldest first', async () => {

@@ -7,13 +7,10 @@ import { type DiskOwner, hostDisk } from '../../../../servers/storage/disk/host-
 import { compareHistory } from '../../../../servers/storage/history/compare-history.js';
 import {
   backupLine,
-  readServedBackups,
+  readContainedBackups,
 } from '../../../../servers/storage/history/contained-backups-znode.js';
-import {
-  type DiskSite,
-  readServedHistory,
-  servingLeader,
-} from '../../../../servers/storage/history/ensemble-history.js';
+import { readEnsembleHistory, servingLeader } from '../../../../servers/storage/history/ensemble-history.js';
+import type { DiskAccess } from '../../../../servers/storage/disk-access.js';
 
 /** Names of runs, the oldest first. */
 export interface EarlierBackups {
@@ -23,24 +20,24 @@ export interface EarlierBackups {
 }
 
 /** `names`: the folders in the host's `succession-backup` that are no kept disks. */
-export async function judgeEarlierBackups(
-  site: DiskSite,
+export async function verifyEarlierBackups(
+  access: DiskAccess,
   members: readonly Address[],
   owner: DiskOwner,
   names: readonly string[],
 ): Promise<EarlierBackups> {
   const runs = [...new Set(names)].filter((name) => runNameSchema.safeParse(name).success).sort();
   const leader =
-    runs.length === 0 ? undefined : servingLeader(await Promise.all(members.map(site.observeService)));
-  const listed = leader === undefined ? [] : await readServedBackups(site, leader.address);
+    runs.length === 0 ? undefined : servingLeader(await Promise.all(members.map(access.observeService)));
+  const listed = leader === undefined ? [] : await readContainedBackups(access, leader.address);
   const isContained = async (run: string): Promise<boolean> => {
     if (listed.includes(backupLine(run, owner.address))) return true;
-    const disk = await hostDisk(site, owner, backupSubfolder(run));
+    const disk = await hostDisk(access, owner, backupSubfolder(run));
     // A folder without `version-2` is the operator's.
     if (disk.kind === 'unknown' || !disk.backups.some(({ name }) => name === run)) return false;
     const answer = await compareHistory({
       disk,
-      served: () => readServedHistory(site, members),
+      served: () => readEnsembleHistory(access, members),
       mayBeAhead: false,
       depth: 'all-logs',
     });

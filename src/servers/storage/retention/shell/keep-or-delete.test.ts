@@ -11,7 +11,7 @@ import { early, lost, without } from '../../../../../test/support/zookeeper/reco
 import { quote } from '../../../../remote/quote.js';
 import { shellScript } from '../../../../remote/shell-file.js';
 import { serverLibrary } from '../../../host/shell-libraries.js';
-import { setAsideLibrary } from '../keep-or-delete.js';
+import { keepOrDeleteLibrary } from '../keep-or-delete.js';
 
 const logName = 'log.100000001';
 const [snapshots, logs] = [without(lost, logName), { [logName]: lost[logName] ?? '' }];
@@ -27,7 +27,7 @@ function stoppedServer(ofData = snapshots) {
         input: shellScript(
           serverLibrary,
           `data=${quote(data)}; log=${quote(log)}`,
-          setAsideLibrary,
+          keepOrDeleteLibrary,
           ...lines,
         ),
         encoding: 'utf8',

@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import type { Transport } from '../../../../../src/remote/transport.js';
 import { mastersIn } from '../../../../../src/operations/history/earlier-agents.js';
 import { viewOf } from '../../../../../src/platforms/zookeeper/observe/host-view.js';
-import { BroughtError } from '../../../../../src/servers/backup/open/local-file.js';
+import { LocalBackupError } from '../../../../../src/servers/backup/open/local-file.js';
 import { manifestIn } from '../../../../../src/servers/backup/open/check-manifest.js';
 import { scanLog } from '../../../../../src/servers/storage/formats/log-format.js';
 import { scanSnapshot } from '../../../../../src/servers/storage/formats/snapshot-format.js';
@@ -18,7 +18,7 @@ import { scanIn } from '../../../../../src/servers/storage/java/scan-data.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { tryGoneFrom } from '../../../../../src/platforms/zookeeper/recovery/check-gone.js';
 import { sentIn } from '../../../../../src/servers/recovery/copy/copy-data.js';
-import { readPlace } from '../../../../../src/servers/recovery/preflight/host-state.js';
+import { readRecoveryState } from '../../../../../src/servers/recovery/preflight/host-state.js';
 import { completeSnapshot, logRecord } from '../../../../support/zookeeper/data-files.js';
 import { snapshotWith } from '../../../../support/zookeeper/tree-files.js';
 import { FormatError } from '../../../../../src/servers/storage/formats/byte-window.js';
@@ -141,7 +141,7 @@ export const recoveryParsers: readonly Parser[] = [
       try {
         return manifestIn(text);
       } catch (error) {
-        if (error instanceof BroughtError) return false;
+        if (error instanceof LocalBackupError) return false;
         throw error;
       }
     },
@@ -184,7 +184,7 @@ export const recoveryParsers: readonly Parser[] = [
     seeds: [
       'claimedBy=20261227-102559-769c\nreplacedBy=\ndataSpace=64 9000 99999 99 ext4 /d\nlogSpace=65 9000 99999 99 ext4 /l\ndataFilesSpace=64 9000 99999 99 ext4 /d/version-2\nlogFilesSpace=66 90 99999 99 ext4 /l/version-2\nbackup=r1',
     ],
-    parse: (text) => readPlace(printing(text), viewOf(cluster, 'a')),
+    parse: (text) => readRecoveryState(printing(text), viewOf(cluster, 'a')),
   },
   {
     name: 'the masters to which a journal of agents belongs',

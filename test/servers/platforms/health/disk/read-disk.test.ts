@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { completeSnapshot, logFile, logRecord } from '../../../../support/zookeeper/data-files.js';
 import { stoppedDisk } from '../../../../support/zookeeper/folder-host.js';
 import { type DiskFiles, UnreadableFileError } from '../../../../../src/servers/storage/disk/disk-files.js';
-import { broughtDisk } from '../../../../../src/servers/backup/open/local-backup.js';
+import { openLocalBackup } from '../../../../../src/servers/backup/open/local-backup.js';
 import { lastLogged } from '../../../../../src/servers/storage/disk/last-transaction.js';
 import { readDisk } from '../../../../../src/servers/storage/disk/read-disk.js';
 
@@ -223,7 +223,7 @@ function folderWith(files: Files): string {
 test.each(cases)('%s', async (_, files, expected, needed) => {
   const data = folderWith(files);
   const onHost = await stoppedDisk(data, data);
-  const local = await broughtDisk(data, new AbortController().signal);
+  const local = await openLocalBackup(data, new AbortController().signal);
   if (local.kind === 'unknown') throw new Error(local.reason);
   const readings = await Promise.all([
     readDisk(onHost, { transfer: 'never' }),

@@ -7,7 +7,7 @@ import { recoveryPlan } from '../../../../../src/planner/recovery/recovery-plan.
 import { lastingCauses, loggedCauses } from '../../../../../src/servers/recovery/preflight/check-target.js';
 import type { RecoveryRequest } from '../../../../../src/servers/recovery/recovery-request.js';
 import { zookeeperPlatform } from '../../../../../src/platforms/zookeeper/platform.js';
-import { hostSite } from '../../../../../src/platforms/zookeeper/recovery/host-driver.js';
+import { hostDriver } from '../../../../../src/platforms/zookeeper/recovery/host-driver.js';
 import { loadProblems } from '../../../../../src/servers/recovery/preflight/check-load.js';
 import { readOnHost } from '../../../../../src/servers/recovery/source/read-sources.js';
 import { recoveryTasks } from '../../../../../src/servers/recovery/recovery-tasks.js';
@@ -94,8 +94,8 @@ async function planned(
     ...(await platform.observeService(address, signal)),
     ...(address === leader && { mode: 'leader' }),
   });
-  const site = { ...hostSite(cluster, transport, plan), platform: { ...platform, observeService } };
-  const tasks = recoveryTasks(site, plan, recovery, 1000);
+  const driver = { ...hostDriver(cluster, transport, plan), platform: { ...platform, observeService } };
+  const tasks = recoveryTasks(driver, plan, recovery, 1000);
   const all = [...tasks.beforeRun(), ...plan.stages.flatMap((stage) => tasks.beforeStage(stage))];
   const perform = async (kind: string) => all.find((task) => task.kind === kind)?.perform(testTask().context);
   return { recovery, perform };
