@@ -35,8 +35,12 @@ export const decisions: readonly Decision[] = [
       'servers/storage/history/snapshot-only-writes.ts': 'all',
       'servers/storage/history/skipped-writes.ts': 'all',
       'servers/storage/history/log-segments.ts': 'all',
+      'servers/storage/history/suspected-history.ts': 'all',
     },
-    tests: ['servers/storage/history/compare-history.test.ts'],
+    tests: [
+      'servers/storage/history/compare-history.test.ts',
+      'servers/recovery/source/two-histories.test.ts',
+    ],
   },
   {
     name: 'keep',
@@ -103,11 +107,11 @@ export const decisions: readonly Decision[] = [
       'planner/recovery/choose-disk.ts': [
         'isBetterDisk',
         'rankedDisks',
+        'firstRanked',
         'chooseDisk',
         'hasValidFiles',
         'recoveryEpoch',
       ],
-      'planner/recovery/disk-history.ts': 'all',
       'servers/recovery/source/find-source.ts': [
         'findSource',
         'latestData',
@@ -121,11 +125,16 @@ export const decisions: readonly Decision[] = [
       'servers/recovery/source/find-point-in-time.ts': ['cutBestCandidate'],
       'servers/recovery/source/missing-transactions.ts': [
         'findMissingTransactions',
+        'compareWithChosen',
         'historyOn',
         'passedOverBackups',
       ],
     },
-    tests: ['planner/recovery/choose-disk.test.ts', 'servers/recovery/source/find-source.test.ts'],
+    tests: [
+      'planner/recovery/choose-disk.test.ts',
+      'servers/recovery/source/find-source.test.ts',
+      'servers/recovery/source/two-histories.test.ts',
+    ],
   },
   {
     name: 'replace',

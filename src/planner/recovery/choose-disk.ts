@@ -1,7 +1,7 @@
 // Compares the disks of the survivors. Whole disks come first, in the order of a ZooKeeper election: by `currentEpoch`,
 // then by the last zxid.
 
-import { beganAnew, type DiskHistory } from './disk-history.js';
+import { invariant } from '../../model/invariant.js';
 import type { Disk, DiskWithData } from './recovery.js';
 
 /** The upper 32 bits of a zxid `0x…`. */
@@ -35,7 +35,17 @@ export function rankedDisks(disks: readonly Disk[]): readonly DiskWithData[] {
 /** A disk that was read to its end. */
 export interface ReadDisk {
   readonly disk: Disk;
-  readonly history: DiskHistory;
+  readonly hasSnapshot: boolean;
+  /** The lowest zxid in the names of its files, without the snapshots of an empty tree. */
+  readonly oldestZxid: bigint | null;
+}
+
+/** What `compareHistory` says about the disk of `host`, whose writes are not shown to be in the first ranked disk. */
+export interface ComparedDisk {
+  readonly host: string;
+  readonly kind: 'other-history' | 'unconfirmed' | 'unknown' | 'unread';
+  readonly reason: string;
+  readonly suspicion: string | null;
 }
 
 export type DiskChoice =
@@ -46,33 +56,46 @@ export type DiskChoice =
       readonly kind: 'in-doubt';
       readonly best: DiskWithData;
       readonly rival: Disk;
-      readonly sign: 'later-transaction' | 'other-history' | 'more-data';
+      readonly sign: 'later-transaction' | 'other-history' | 'suspected-history' | 'more-data';
+      /** What the comparison of the histories has found, as a clause. */
+      readonly evidence?: string;
     };
 
 /** A disk with less than a tenth of another one's data is suspect, if that one has at least this size. */
 const leastRivalBytes = 1024 ** 2;
 
+/** Logs alone never win against an equal disk with a snapshot. */
+export function firstRanked<Read extends ReadDisk>(read: readonly Read[]): Read | undefined {
+  const sorted = read.toSorted((a, b) => Number(b.hasSnapshot) - Number(a.hasSnapshot));
+  const [best] = rankedDisks(sorted.map(({ disk }) => disk));
+  return read.find(({ disk }) => disk === best);
+}
+
 /**
  * The best disk. Empty members that have elected each other can have the highest epoch and none of the data. So the
  * operator must choose if another disk with valid files has a later transaction, or if two disks have two histories.
  */
-export function chooseDisk(read: readonly ReadDisk[]): DiskChoice {
-  // Logs alone never win against an equal disk with a snapshot.
-  const sorted = read.toSorted((a, b) => Number(b.history.hasSnapshot) - Number(a.history.hasSnapshot));
-  const [best, ...others] = rankedDisks(sorted.map(({ disk }) => disk));
-  const own = read.find(({ disk }) => disk === best)?.history;
-  if (best === undefined || own === undefined) return { kind: 'no-data' };
+export function chooseDisk(read: readonly ReadDisk[], compared: readonly ComparedDisk[]): DiskChoice {
+  const first = firstRanked(read);
+  if (first === undefined || !isUsable(first.disk)) return { kind: 'no-data' };
+  const best = first.disk;
+  const disks = read.map(({ disk }) => disk);
+  const others = rankedDisks(disks).filter((disk) => disk !== best);
   const later = others.find((disk) => hasValidFiles(disk) && isLaterZxid(disk.last.zxid, best.last.zxid));
   if (later !== undefined) return { kind: 'in-doubt', best, rival: later, sign: 'later-transaction' };
-  const other = read.find(
-    ({ disk, history }) =>
-      disk !== best && (beganAnew(own, history) || (disk.kind === 'data' && beganAnew(history, own))),
-  );
-  if (other !== undefined) return { kind: 'in-doubt', best, rival: other.disk, sign: 'other-history' };
+  const other =
+    compared.find(({ kind }) => kind === 'other-history') ??
+    compared.find(({ suspicion }) => suspicion !== null);
+  if (other !== undefined) {
+    const rival = disks.find(({ host }) => host === other.host);
+    invariant(rival !== undefined, `the compared disk of ${other.host} was read`);
+    const sign = other.kind === 'other-history' ? 'other-history' : 'suspected-history';
+    return { kind: 'in-doubt', best, rival, sign, evidence: other.suspicion ?? other.reason };
+  }
   // If a purge has deleted all that `best` had from the time of the other disk, only their sizes are left to compare.
   const larger = others.find(
     ({ last, bytes }) =>
-      BigInt(last.zxid) < (own.oldest ?? 0n) && bytes >= leastRivalBytes && bytes > 10 * best.bytes,
+      BigInt(last.zxid) < (first.oldestZxid ?? 0n) && bytes >= leastRivalBytes && bytes > 10 * best.bytes,
   );
   return larger === undefined
     ? { kind: 'chosen', disk: best }

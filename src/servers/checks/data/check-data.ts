@@ -82,7 +82,7 @@ const deletesEmptyLogSince = '3.9.3';
 
 function damageFindings(
   { address, host, paths }: CheckedMember,
-  { damage, brokenFiles, files, history, laterStrays }: DiskContent,
+  { damage, brokenFiles, files, hasSnapshot, laterStrays }: DiskContent,
   version: string | null,
 ): readonly MemberFinding[] {
   const isStopped = !hasProcess({ host });
@@ -112,7 +112,7 @@ function damageFindings(
       ),
     ];
   const [snapshot] = newestFirst(files, 'snapshot');
-  if (isStopped && snapshot !== undefined && !history.hasSnapshot)
+  if (isStopped && snapshot !== undefined && !hasSnapshot)
     return defect(`${snapshot.name} is incomplete, and there is no complete snapshot`);
   const [log] = newestFirst(files, 'log');
   if (log?.size !== 0 || compareVersions(version ?? '3.4', deletesEmptyLogSince) >= 0) return [];

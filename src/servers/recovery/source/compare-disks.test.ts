@@ -7,29 +7,34 @@ import { compareDisks, sourceAfterStop } from './compare-disks.js';
 import type { RecoveryDriver } from '../recovery-driver.js';
 
 const last = (counter: number) => ({ zxid: `0x10000000${counter}`, foundIn: 'log', at: 0 }) as const;
-const history = { transactions: [], oldest: null, firstOfAll: null, hasSnapshot: true };
+const aboutFiles = { oldestZxid: null, hasSnapshot: true };
 const whole = { kind: 'whole', digest: null } as const;
 const disk = (host: string, counter: number) =>
   ({
     disk: { kind: 'data', host, epoch: 1, last: last(counter), bytes: 1 },
-    history,
+    ...aboutFiles,
     facts: { last: last(counter), bytes: 1, integrity: whole },
   }) as const;
 const agreed = { host: 'zk3', last: last(5), bytes: 1 };
 
 test.each(['best-disk', 'disk'] as const)('the source %s may gain transactions, but not lose one', (kind) => {
-  expect(sourceAfterStop({ kind, ...agreed }, [disk('zk3', 6)])).toMatchObject({ source: { last: last(6) } });
-  expect(sourceAfterStop({ kind, ...agreed }, [disk('zk3', 4)]).kind).toBe('changed');
+  expect(sourceAfterStop({ kind, ...agreed }, [disk('zk3', 6)], [])).toMatchObject({
+    source: { last: last(6) },
+  });
+  expect(sourceAfterStop({ kind, ...agreed }, [disk('zk3', 4)], []).kind).toBe('changed');
   expect(
-    sourceAfterStop({ kind, ...agreed }, [{ disk: { kind: 'empty', host: 'zk3' }, history, facts: null }])
-      .kind,
+    sourceAfterStop(
+      { kind, ...agreed },
+      [{ disk: { kind: 'empty', host: 'zk3' }, ...aboutFiles, facts: null }],
+      [],
+    ).kind,
   ).toBe('changed');
 });
 
 test('a newer disk stops the run, unless the operator has named the source', () => {
   const disks = [disk('zk2', 6), disk('zk3', 5)];
-  expect(sourceAfterStop({ kind: 'best-disk', ...agreed }, disks).kind).toBe('changed');
-  expect(sourceAfterStop({ kind: 'disk', ...agreed }, disks).kind).toBe('as-agreed');
+  expect(sourceAfterStop({ kind: 'best-disk', ...agreed }, disks, []).kind).toBe('changed');
+  expect(sourceAfterStop({ kind: 'disk', ...agreed }, disks, []).kind).toBe('as-agreed');
 });
 
 test('a source that is damaged after the stop needs the consent to that', () => {
@@ -39,9 +44,9 @@ test('a source that is damaged after the stop needs the consent to that', () => 
     damage: { kind: 'gap', reason: '', newest: null },
   } as const;
   const disks = [{ ...disk('zk3', 5), facts: { last: last(5), bytes: 1, integrity } }];
-  expect(sourceAfterStop({ kind: 'disk', ...agreed, integrity: whole }, disks).kind).toBe('changed');
-  expect(sourceAfterStop({ kind: 'disk', ...agreed }, disks).kind).toBe('changed');
-  expect(sourceAfterStop({ kind: 'disk', ...agreed, integrity }, disks).kind).toBe('as-agreed');
+  expect(sourceAfterStop({ kind: 'disk', ...agreed, integrity: whole }, disks, []).kind).toBe('changed');
+  expect(sourceAfterStop({ kind: 'disk', ...agreed }, disks, []).kind).toBe('changed');
+  expect(sourceAfterStop({ kind: 'disk', ...agreed, integrity }, disks, []).kind).toBe('as-agreed');
 });
 
 test.each([
@@ -49,7 +54,7 @@ test.each([
   { kind: 'folder', path: '/saved', ...agreed },
   { kind: 'disk', before: '0x100000006', ...agreed },
 ] as const)('later writes of a disk do not enter the source %j', (source) => {
-  expect(sourceAfterStop(source, [disk('zk3', 6)])).toEqual({ kind: 'as-agreed', source });
+  expect(sourceAfterStop(source, [disk('zk3', 6)], [])).toEqual({ kind: 'as-agreed', source });
 });
 
 /** The operator has agreed to `early` on zk1. The run has kept these files of zk1 and zk2. */
@@ -59,7 +64,7 @@ async function afterStop(ofFirst: Files, ofSecond: Files, highestEpoch = 1) {
     zk2: { files: {}, backups: { run: ofSecond } },
   });
   const source = { kind: 'best-disk', ...agreed, host: 'zk1', last: last(7) } as const;
-  const recovery = { source, survivors: ['zk1', 'zk2'], highestEpoch } as unknown as Recovery;
+  const recovery = { source, survivors: ['zk1', 'zk2'], disks: [], highestEpoch } as unknown as Recovery;
   const request = { clusterFile: 'c.yaml', gone: [], replacements: [], takesOver: [], source, overrides: [] };
   return compareDisks({} as RecoveryDriver, recoveryHosts, recovery, request);
 }

@@ -1,6 +1,6 @@
 // Finds the data that the operator has asked for, or says which choice the operator must make.
 
-import { spell } from '../../../engine/contract/next-command.js';
+import { type OfferedCommand, spell } from '../../../engine/contract/next-command.js';
 import { idOf, quorumOf, type Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { chooseDisk, type DiskChoice, rankedDisks } from '../../../planner/recovery/choose-disk.js';
@@ -15,7 +15,14 @@ import type { AnsweringHost } from '../preflight/host-state.js';
 import { whyUnloadable } from '../preflight/later-version.js';
 import { recoverCommandLine, type WantedSource, beforeZxid } from '../recovery-request.js';
 import { type ReadingHosts, readOnHost, sourceFacts, readOnce } from './read-sources.js';
-import { findMissingTransactions, type MissingTransactions, formatHolder } from './missing-transactions.js';
+import {
+  compareWithFirstRanked,
+  findMissingTransactions,
+  type MissingTransactions,
+  formatHolder,
+  isWithoutSign,
+  missingTransactionsNote,
+} from './missing-transactions.js';
 import {
   sourceOptions,
   type SourceRefused,
@@ -28,7 +35,12 @@ import {
 } from './source-choices.js';
 
 /** The places that fit the request, the best first. The others count only if that one does not reach back to a moment. */
-type Candidates = readonly [SourceCandidate, ...SourceCandidate[]];
+type Candidates = readonly [BestCandidate, ...SourceCandidate[]];
+
+interface BestCandidate extends SourceCandidate {
+  /** If Succession has chosen it among several: the comparison with the others. */
+  readonly compared?: readonly MissingTransactions[];
+}
 
 /** The source, and what other disks have beyond it. */
 export type CheckedSource = FoundSource & {
@@ -53,7 +65,7 @@ export async function findSource(
   const { source } = found;
   if (source.integrity?.kind === 'damaged' && !search.request.overrides.includes('--allow-damaged-source'))
     return damagedSource(search, found, source.integrity.damage);
-  const [{ manifest = null }] = candidates;
+  const [{ manifest = null, compared }] = candidates;
   const unloadable =
     'path' in source
       ? whyUnloadable(found.content, manifest?.zookeeper, hosts.cluster.zookeeper.version)
@@ -65,21 +77,42 @@ export async function findSource(
       ['restore it to servers with the version that has written it'],
       [],
     );
-  const passedOver = await findMissingTransactions(hosts, source, search.survivors);
+  const passedOver = await findMissingTransactions(
+    hosts,
+    source,
+    search.survivors,
+    source.kind === 'best-disk' ? compared : undefined,
+  );
   const rival = passedOver.find(({ kind }) => kind === 'other-history');
   if (source.kind !== 'best-disk' || rival === undefined) return { ...found, passedOver, manifest };
   const message = `the disk of ${source.host} ranks first, but ${formatHolder(rival)} has another history: ${rival.reason}. So you must choose the disk`;
-  const older = passedOver.flatMap((passed) => {
+  return sourceRefusal(
+    search,
+    message,
+    [],
+    [...olderDataOptions(search, passedOver), ...sourceOptions(search)],
+  );
+}
+
+/** The commands for those of these transactions that are in a backup, or in the older logs of a disk. */
+function olderDataOptions(
+  search: SourceSearch,
+  missing: readonly MissingTransactions[],
+): readonly OfferedCommand[] {
+  return missing.flatMap((passed) => {
     const part = { host: passed.host, before: beforeZxid(passed.before) };
     if (passed.backup !== null)
       return [
-        sourceOption(search, { kind: 'backup', run: passed.backup, ...part }, `use ${formatHolder(passed)}`),
+        sourceOption(
+          search,
+          { kind: 'backup', run: passed.backup, ...part },
+          `use ${passed.before === null ? '' : 'the older logs of '}${formatHolder(passed)}`,
+        ),
       ];
     return passed.before === null
       ? []
       : [sourceOption(search, { kind: 'disk', ...part }, `use the older logs of ${passed.host}`)];
   });
-  return sourceRefusal(search, message, [], [...older, ...sourceOptions(search)]);
 }
 
 const askMount =
@@ -125,9 +158,16 @@ function damagedSource(
   );
 }
 
-function latestData(search: SourceSearch, [{ place, content }]: Candidates): FoundSource | SourceRefused {
+function latestData(
+  search: SourceSearch,
+  [{ place, content, compared = [] }]: Candidates,
+): FoundSource | SourceRefused {
   const facts = sourceFacts(content);
-  if (facts !== null) return { kind: 'found', source: { ...place, ...facts }, content, notes: [] };
+  // The other answers about surviving disks become `passedOver`.
+  const notes = compared
+    .filter((answer) => answer.backup !== null || isWithoutSign(answer))
+    .map(missingTransactionsNote);
+  if (facts !== null) return { kind: 'found', source: { ...place, ...facts }, content, notes };
   const message = `${recoverySourceWords(place)} has no usable data`;
   return 'path' in place
     ? sourceRefusal(
@@ -147,7 +187,7 @@ async function findCandidates(
   const { source } = search.request;
   switch (source.kind) {
     case 'best-disk':
-      return servingDisks(search) ?? bestDisk(search);
+      return servingDisks(search) ?? bestDisk(hosts, search);
     case 'disk':
       return namedDisk(search, source.host);
     case 'backup':
@@ -172,7 +212,7 @@ function diskCandidate({ address, content }: AnsweringHost): SourceCandidate {
   return { place: { kind: 'disk', host: address }, content };
 }
 
-function bestDisk(search: SourceSearch): Candidates | SourceRefused {
+async function bestDisk(hosts: ReadingHosts, search: SourceSearch): Promise<Candidates | SourceRefused> {
   const { survivors, leaders } = search;
   if (leaders.length > 0) {
     const message = `a quorum serves (${formatList(leaders.map(({ host }) => host))} leads), so the recovery needs a named source for the data`;
@@ -202,9 +242,16 @@ function bestDisk(search: SourceSearch): Candidates | SourceRefused {
     const message = `${unmounted.address} can have the newest data, but ${unmounted.content.damage?.reason}. Is its disk mounted?`;
     return sourceRefusal(search, message, [askMount], sourceOptions(search));
   }
-  const choice = chooseDisk(survivors.map(({ content }) => content));
+  const read = survivors.map(({ content }) => content);
+  const compared = await compareWithFirstRanked(hosts, read);
+  const choice = chooseDisk(read, compared);
   if (choice.kind === 'in-doubt')
-    return sourceRefusal(search, formatDiskDoubt(choice), [], sourceOptions(search));
+    return sourceRefusal(
+      search,
+      formatDiskDoubt(choice),
+      [],
+      [...olderDataOptions(search, compared), ...sourceOptions(search)],
+    );
   const best = survivors.find(({ address }) => choice.kind === 'chosen' && address === choice.disk.host);
   if (best === undefined)
     return sourceRefusal(
@@ -215,7 +262,11 @@ function bestDisk(search: SourceSearch): Candidates | SourceRefused {
     );
   const { address: host, content } = best;
   return [
-    { place: { kind: search.request.source.before === undefined ? 'best-disk' : 'disk', host }, content },
+    {
+      place: { kind: search.request.source.before === undefined ? 'best-disk' : 'disk', host },
+      content,
+      compared,
+    },
   ];
 }
 
@@ -233,13 +284,16 @@ export function formatDiskDoubt({
   best,
   rival,
   sign,
+  evidence,
 }: Extract<DiskChoice, { readonly kind: 'in-doubt' }>): string {
   const has = {
-    'later-transaction': 'a later transaction',
-    'other-history': 'another history',
-    'more-data': 'far more data',
+    'later-transaction': 'has a later transaction',
+    'other-history': 'has another history',
+    'suspected-history': 'can have another history',
+    'more-data': 'has far more data',
   }[sign];
-  return `the disk of ${best.host} ranks first, but ${rival.host} has ${has}. Empty members that have elected each other can have the highest epoch and the latest writes, but not your data. So you must choose the disk`;
+  const doubt = rival === best ? 'its older logs have another history' : `${rival.host} ${has}`;
+  return `the disk of ${best.host} ranks first, but ${doubt}${evidence === undefined ? '' : `: ${evidence}`}. Empty members that have elected each other can have the highest epoch and the latest writes, but not your data. So you must choose the disk`;
 }
 
 const bothFolders =
@@ -277,7 +331,8 @@ async function findBackup(
     reading.kind === 'read' ? reading.disk : { kind: 'unusable', host: address, reason: reading.reason },
   );
   const read = readings.flatMap(({ reading }) => (reading.kind === 'read' ? [reading] : []));
-  const choice = chooseDisk(read);
+  const compared = (await compareWithFirstRanked(hosts, read)).map((answer) => ({ ...answer, backup: run }));
+  const choice = chooseDisk(read, compared);
   const candidate = (content: SourceCandidate['content']): SourceCandidate => ({
     place: { kind: 'backup', run, host: content.disk.host },
     content,
@@ -288,7 +343,7 @@ async function findBackup(
   );
   if (best !== undefined) {
     const peers = read.filter((other) => other !== best && other.highestEpoch === best.highestEpoch);
-    return [candidate(best), ...peers.map(candidate)];
+    return [{ ...candidate(best), compared }, ...peers.map(candidate)];
   }
   if (choice.kind !== 'in-doubt')
     return sourceRefusal(
@@ -301,11 +356,15 @@ async function findBackup(
   const options = rankedDisks(disks).map((disk) =>
     sourceOption(search, { kind: 'backup', run, host: disk.host }, `use the backup on ${disk.host}`),
   );
+  const older = olderDataOptions(
+    search,
+    compared.filter((answer) => answer.before !== null),
+  );
   return sourceRefusal(
     search,
     `in the backups of run ${run}, ${formatDiskDoubt(choice)}`,
     [],
-    options,
+    [...older, ...options],
     disks,
   );
 }

@@ -5,7 +5,7 @@
 
 import { ownNode } from '../../../clients/zookeeper/access.js';
 import type { Address } from '../../../model/ensemble.js';
-import { isUsable, maxRecoveryEpoch } from '../../../planner/recovery/choose-disk.js';
+import { firstRanked, isUsable, maxRecoveryEpoch } from '../../../planner/recovery/choose-disk.js';
 import type { RecoverySource } from '../../../planner/recovery/recovery.js';
 import { newestFirst, sizeOf } from '../../storage/disk/disk-files.js';
 import { compareHistory, type HistoryQuestion } from '../../storage/history/compare-history.js';
@@ -27,23 +27,59 @@ export interface MissingTransactions extends NotContained {
 /** Clients wait meanwhile, and the recovery keeps every file anyway. */
 const maxReadBytes = 256 * 1024 ** 2;
 
-/** Read-only; never throws because of a host. */
+/** A disk or a backup on a host, read to its end. */
+type Candidate = AnsweringHost['content'];
+
+/**
+ * The input of `chooseDisk`: each of `subjects` that is not shown to be contained in the first ranked of `disks`. Read-only;
+ * never throws because of a host.
+ */
+export function compareWithFirstRanked(
+  hosts: ClusterClient,
+  disks: readonly Candidate[],
+  subjects: readonly Candidate[] = disks,
+): Promise<readonly MissingTransactions[]> {
+  return compareWithChosen(hosts, disks, firstRanked(disks), subjects);
+}
+
+/** `compared`: the result of {@link compareWithFirstRanked}, if that has led to the source. Read-only; never throws because of a host. */
 export async function findMissingTransactions(
   hosts: ClusterClient,
   source: RecoverySource,
   survivors: readonly AnsweringHost[],
+  compared?: readonly MissingTransactions[],
 ): Promise<readonly MissingTransactions[]> {
-  const usable = survivors.filter(({ content }) => isUsable(content.disk));
-  const isPresentDisk =
-    (source.kind === 'disk' || source.kind === 'best-disk') && source.before === undefined;
-  const chosen = isPresentDisk ? usable.find(({ address }) => address === source.host) : undefined;
-  const ofDisks = survivors.map(async (survivor): Promise<readonly MissingTransactions[]> => {
-    const disk = survivor.content.at;
-    // Otherwise the question is only whether its own older logs lead to the tree of the others.
-    const isRival = chosen !== undefined && chosen !== survivor;
-    const others = isRival ? [chosen] : usable.filter((other) => other !== survivor);
-    const isSource = source.kind === 'disk' && source.host === survivor.address && !isPresentDisk;
-    if (others.length === 0 || isSource) return [];
+  const disks = survivors.map(({ content }) => content);
+  const isDisk = source.kind === 'disk' || source.kind === 'best-disk';
+  const own = isDisk ? disks.find(({ disk }) => disk.host === source.host) : undefined;
+  const chosen = source.before === undefined ? own : undefined;
+  // The operator has asked for a part of the past of that disk.
+  const subjects = chosen === undefined ? disks.filter((disk) => disk !== own) : disks;
+  const [ofDisks, ofBackups] = await Promise.all([
+    compared ?? compareWithChosen(hosts, disks, chosen, subjects),
+    // The refusal of a damaged source has offered all backups.
+    chosen?.damage === null ? passedOverBackups(hosts, chosen, survivors) : [],
+  ]);
+  return [...ofDisks.filter((answer) => !isWithoutSign(answer)), ...ofBackups];
+}
+
+/** Nothing shows that the source has these writes, and nothing suggests that it lacks them. */
+export function isWithoutSign({ kind, suspicion }: NotContained): boolean {
+  return kind === 'unknown' && suspicion === null;
+}
+
+/** Without `chosen`, and for that disk itself, the question is only whether its older logs lead to the tree of the others. */
+async function compareWithChosen(
+  hosts: ClusterClient,
+  disks: readonly Candidate[],
+  chosen: Candidate | undefined,
+  subjects: readonly Candidate[],
+): Promise<readonly MissingTransactions[]> {
+  const answers = subjects.map(async (subject): Promise<readonly MissingTransactions[]> => {
+    const disk = subject.at;
+    const isRival = chosen !== undefined && chosen !== subject;
+    const others = isRival ? [chosen] : disks.filter((other) => other !== subject && isUsable(other.disk));
+    if (others.length === 0) return [];
     const depth =
       sizeOf(newestFirst(disk.listing.files, 'log')) > maxReadBytes ? 'last-transaction' : 'all-logs';
     const answer = await compareHistory({
@@ -52,24 +88,26 @@ export async function findMissingTransactions(
       mayBeAhead: true,
       depth,
     });
-    if (answer.kind === 'contained' || answer.kind === 'unknown' || wasGivenUp(disk, answer)) return [];
+    if (answer.kind === 'contained' || wasGivenUp(disk, answer)) return [];
+    const found = { ...answer, host: subject.disk.host, backup: null };
+    if (isRival && answer.suspicion !== null) return [found];
     // The plan names the damage of a disk already.
-    if (answer.kind === 'unread' && survivor.content.damage !== null) return [];
-    return isRival || answer.before !== null ? [{ ...answer, host: survivor.address, backup: null }] : [];
+    if (answer.kind === 'unread' && subject.damage !== null) return [];
+    const isAboutOlderLogs = answer.before !== null;
+    // Each server purges its older logs at other times, so the others often have none of that time.
+    if (answer.kind === 'unknown') return isRival && !isAboutOlderLogs ? [found] : [];
+    return isRival || isAboutOlderLogs ? [{ ...found, suspicion: null }] : [];
   });
-  // The refusal of a damaged source has offered all backups.
-  const ofBackups =
-    chosen?.content.damage === null ? passedOverBackups(hosts, chosen, survivors) : Promise.resolve([]);
-  return (await Promise.all([...ofDisks, ofBackups])).flat();
+  return (await Promise.all(answers)).flat();
 }
 
 /** `epoch`: the one that follows their last transaction. With 0, a later transaction than theirs gets no answer. */
 function historyOn(
   { cluster }: ClusterClient,
-  holders: readonly AnsweringHost[],
+  holders: readonly Candidate[],
   epoch: number,
 ): HistoryQuestion['served'] {
-  const disks = holders.map(({ content }) => content.at);
+  const disks = holders.map(({ at }) => at);
   return () =>
     Promise.resolve({
       kind: 'served',
@@ -85,7 +123,7 @@ function historyOn(
 /** Reads each backup on one host. */
 async function passedOverBackups(
   hosts: ClusterClient,
-  chosen: AnsweringHost,
+  chosen: Candidate,
   survivors: readonly AnsweringHost[],
 ): Promise<readonly MissingTransactions[]> {
   const holders = new Map(
@@ -97,7 +135,7 @@ async function passedOverBackups(
   const found: MissingTransactions[] = [];
   for (const [backup, view] of holders) {
     const disk = await hostDisk(hosts, diskOwnerOf(view), backupSubfolder(backup));
-    if (disk.kind === 'listed' && isFromBeforeRecovery(disk, chosen.content.at)) continue;
+    if (disk.kind === 'listed' && isFromBeforeRecovery(disk, chosen.at)) continue;
     const answer =
       disk.kind === 'listed'
         ? await compareHistory({ disk, served, mayBeAhead: true, depth: 'last-transaction' })
@@ -115,12 +153,15 @@ export function formatHolder({ host, backup }: MissingTransactions): string {
 
 /** A sentence for the plan. */
 export function missingTransactionsNote(passed: MissingTransactions): string {
-  const { host, backup, kind, reason, before } = passed;
+  const { host, backup, kind, reason, before, suspicion } = passed;
   const options = compact([
     backup !== null && `--from-backup ${backup}`,
     `--from-disk ${host}`,
     before !== null && `--before ${before}`,
   ]);
+  const remedy = `The source for these data is ${options.join(' ')}.`;
+  if (isWithoutSign(passed))
+    return `It is not known whether the source has all writes of ${formatHolder(passed)}: ${reason}. ${remedy}`;
   const has = kind === 'other-history' ? 'has another history' : 'can have further writes';
-  return `Not recovered: ${formatHolder(passed)} ${has}${before === null ? '' : ' in its older logs'}: ${reason}. The source for these data is ${options.join(' ')}.`;
+  return `Not recovered: ${formatHolder(passed)} ${has}${before === null ? '' : ' in its older logs'}: ${suspicion ?? reason}. ${remedy}`;
 }

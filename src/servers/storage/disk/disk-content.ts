@@ -1,7 +1,6 @@
 // What a set of snapshots and logs holds: the newest valid snapshot, and how far an unbroken chain of valid transactions
 // leads from it. `recover`, the deep check of the members and the backup of a run all rely on this judgement. Pure.
 
-import type { DiskHistory } from '../../../planner/recovery/disk-history.js';
 import type { Damage, Disk, LastTransaction } from '../../../planner/recovery/recovery.js';
 import {
   type DiskFile,
@@ -31,7 +30,10 @@ export type Scans = ReadonlyMap<string, FileScan>;
 /** A disk, with what only the work on its files needs. */
 export interface DiskContent {
   readonly disk: Disk;
-  readonly history: DiskHistory;
+  /** Whether it has a valid snapshot. */
+  readonly hasSnapshot: boolean;
+  /** The lowest zxid in the names of its files, without the snapshots of an empty tree. */
+  readonly oldestZxid: bigint | null;
   readonly files: readonly DiskFile[];
   /** What a server needs to reach the last transaction of `disk`: the snapshot, and then the logs in their order. */
   readonly needed: readonly FilePart[];
@@ -100,7 +102,8 @@ export function diskContent(
   );
   return {
     disk: diskOf(host, evidence, partBytes(needed), damage),
-    history: historyOf(evidence),
+    hasSnapshot: start !== undefined,
+    oldestZxid: oldestZxidOf(files),
     files,
     needed,
     digest: chain.digest,
@@ -269,16 +272,8 @@ export function isEmptyTree({ zxid, size }: DiskFile): boolean {
   return zxid === 0n || (counterOf(zxid) === 0n && size <= maxEmptyTreeBytes);
 }
 
-function historyOf({ listing: { files, logStarts }, logs, start }: Evidence): DiskHistory {
-  const runs = logs.flatMap(({ scan }) => (scan.kind === 'log' ? scan.runs : []));
-  const oldestLog = newestFirst(files, 'log').at(-1)?.zxid ?? 0n;
-  const before = files.filter(({ zxid }) => zxid < oldestLog);
-  const beganEmpty = counterOf(oldestLog) === 1n && before.length > 0 && before.every(isEmptyTree);
-  return {
-    transactions: [...logStarts, ...runs.flatMap(({ first, last }) => [first, last])],
-    oldest:
-      files.filter((file) => !isEmptyTree(file)).toSorted((a, b) => Number(a.zxid - b.zxid))[0]?.zxid ?? null,
-    firstOfAll: beganEmpty ? oldestLog : null,
-    hasSnapshot: start !== undefined,
-  };
+function oldestZxidOf(files: readonly DiskFile[]): bigint | null {
+  return (
+    files.filter((file) => !isEmptyTree(file)).toSorted((a, b) => Number(a.zxid - b.zxid))[0]?.zxid ?? null
+  );
 }

@@ -8,6 +8,7 @@ import {
   writes,
   zxid,
 } from '../../../../test/support/zookeeper/history-files.js';
+import { anew, early, historyPairs, late, usual } from '../../../../test/support/zookeeper/history-pairs.js';
 import { memoryDisk, silentDisk } from '../../../../test/support/zookeeper/memory-disks.js';
 import * as real from '../../../../test/support/zookeeper/recorded-histories.js';
 import { change, snapshotWith, withDigest } from '../../../../test/support/zookeeper/tree-files.js';
@@ -35,103 +36,7 @@ function ask(disk: DiskFiles, leader: DiskFiles | DiskFiles[], depth: HistoryQue
   return compareHistory({ disk, served: async () => served, mayBeAhead: false, depth });
 }
 
-const early = writes(1, 1, 10);
-const late = logOf(writes(3, 1, 9));
-const usual = { 'snapshot.0': tree, ...logOf(early), ...late };
-const anew = { 'snapshot.0': tree, ...logOf(writes(1, 1, 20, 2_000_000)), ...late };
-const tail = (...more: readonly (readonly [seconds: number, what: string])[]): Files =>
-  logOf(
-    early,
-    ...more.map(([seconds, what], index) =>
-      transaction(zxid(1, 11 + index), 1_001_000 + seconds * 1000, what),
-    ),
-  );
-
-const cases: readonly (readonly [string, disk: Files, leader: Files, kind: string, before?: string])[] = [
-  ['an earlier state', logOf(writes(1, 1, 7)), usual, 'contained'],
-  ['the state of the leader', usual, usual, 'contained'],
-  ['a higher acceptedEpoch', { ...usual, acceptedEpoch: '9' }, usual, 'contained'],
-  [
-    'a clock that was set back',
-    { ...logOf(early), ...logOf(writes(3, 1, 9, 5)) },
-    { ...logOf(early), ...logOf(writes(3, 1, 9, 5)) },
-    'contained',
-  ],
-  [
-    'a skipped end without a write of an application',
-    tail([0, 'open'], [1, '/succession/writes/1'], [2, 'close']),
-    usual,
-    'contained',
-  ],
-  [
-    'a gap that a snapshot of the leader has filled',
-    { ...logOf(writes(1, 1, 4)), 'snapshot.300000004': tree, ...logOf(writes(3, 5, 9)) },
-    usual,
-    'contained',
-  ],
-  ['the unanswered writes of a crashed leader', logOf(writes(1, 1, 900)), usual, 'unconfirmed'],
-  ['a skipped write of an application beside our znodes', tail([0, '/succession/app']), usual, 'unconfirmed'],
-  ['those of a leader that was frozen', tail([0, '/a'], [3600, '/b']), usual, 'unconfirmed'],
-  ['a time that the leader has purged', logOf(early), { 'snapshot.300000002': tree, ...late }, 'unknown'],
-  [
-    'a time that the leader has got as a snapshot',
-    logOf(writes(1, 1, 15)),
-    { ...usual, 'snapshot.300000000': tree },
-    'unknown',
-  ],
-  [
-    'a log that the leader has too, but has left behind',
-    logOf(early),
-    { ...logOf(early), 'snapshot.300000004': tree, ...logOf(writes(3, 5, 9)) },
-    'unknown',
-  ],
-  ['a snapshot after its logs', { ...logOf(early), 'snapshot.300000004': tree }, usual, 'unknown'],
-  ['a compressed log', { ...usual, 'log.200000001.gz': 'x' }, usual, 'unknown'],
-  ['rubbish at the end of a log', logOf(early, Buffer.alloc(12), Buffer.from('rubbish')), usual, 'unread'],
-  ['a higher currentEpoch', { ...usual, currentEpoch: '4' }, usual, 'other-history'],
-  ['a later transaction', logOf(writes(3, 1, 10)), usual, 'other-history'],
-  ['a later snapshot', { ...usual, 'snapshot.300000020': tree }, usual, 'other-history'],
-  ['the zxids of a leader that has begun anew', logOf(early), anew, 'other-history'],
-  ['more of these zxids than that leader', logOf(writes(1, 1, 30)), anew, 'other-history'],
-  [
-    'a skipped write before the session of a run',
-    tail([0, '/a'], [1, 'open'], [2, '/succession/lock']),
-    usual,
-    'other-history',
-  ],
-  ['a skipped session that has written', tail([0, 'open'], [1, '/a']), usual, 'other-history'],
-  ['skipped writes of several minutes', tail([0, '/a'], [90, '/b'], [180, '/c']), usual, 'other-history'],
-  ['skipped writes of two epochs', { ...tail([0, '/a']), ...logOf(writes(2, 1, 1)) }, usual, 'other-history'],
-  [
-    'a snapshot among its skipped writes',
-    { ...logOf(writes(1, 1, 30)), 'snapshot.100000014': tree },
-    usual,
-    'other-history',
-  ],
-  [
-    'the log of its time as a standalone server',
-    { ...logOf(writes(0, 1, 5)), 'snapshot.300000000': tree, ...late },
-    usual,
-    'other-history',
-    '0x6',
-  ],
-  [
-    'the new history right behind its own',
-    { ...logOf(early), ...logOf(writes(1, 11, 20, 2_000_000)) },
-    anew,
-    'other-history',
-    '0x10000000b',
-  ],
-  [
-    'both histories in one log',
-    logOf(early, writes(1, 11, 20, 2_000_000)),
-    anew,
-    'other-history',
-    '0x10000000b',
-  ],
-];
-
-test.for(cases)('a disk with %s', async ([, own, served, kind, before = null]) => {
+test.for(historyPairs)('a disk with %s', async ([, own, served, kind, before = null]) => {
   const [disk, leader] = await Promise.all([diskWith(own), diskWith(served)]);
   expect(await ask(disk, leader)).toMatchObject(kind === 'contained' ? { kind } : { kind, before });
   expect((await ask(disk, leader, 'last-transaction')).kind === 'other-history').toBe(
@@ -139,7 +44,7 @@ test.for(cases)('a disk with %s', async ([, own, served, kind, before = null]) =
   );
 });
 
-test.for(cases.filter(([, , , kind]) => kind !== 'contained'))(
+test.for(historyPairs.filter(([, , , kind]) => kind !== 'contained'))(
   'no lost answer frees a disk with %s',
   async ([, own, served]) => {
     const [disk, leader] = await Promise.all([diskWith(own), diskWith(served)]);
@@ -157,6 +62,22 @@ test.for(cases.filter(([, , , kind]) => kind !== 'contained'))(
     }
   },
 );
+
+test.each(['listing', 'last-transaction', 'all-logs'] as const)(
+  'at the depth %s, times that contradict the zxids raise a suspicion, but prove nothing',
+  async (depth) => {
+    const leader = await diskWith({ 'snapshot.300000002': tree, ...late });
+    const at = async (clock: number) => ask(await diskWith(logOf(writes(1, 1, 1, clock))), leader, depth);
+    expect(await at(3_600_000)).toMatchObject({ kind: 'unknown', suspicion: null });
+    expect(await at(3_600_001)).toMatchObject({ kind: 'unknown', suspicion: expect.any(String) as unknown });
+  },
+);
+
+test('a clock that was set back raises no suspicion if the leader has the last transaction', async () => {
+  const files = { ...logOf(writes(1, 1, 10, 9_000_000)), ...late };
+  const disk = await diskWith({ ...files, 'log.200000001.gz': 'x' });
+  expect(await ask(disk, await diskWith(files))).toMatchObject({ kind: 'unknown', suspicion: null });
+});
 
 test.each([5, 11])('a disk before its transaction %i is whole without the later files', async (counter) => {
   const disk = await diskWith({

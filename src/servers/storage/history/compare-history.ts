@@ -5,8 +5,9 @@
 // 2. The last transaction of each segment of its logs must be in the logs of a serving member.
 // 3. If the served history has skipped it, the skipped transactions decide: see skipped-writes.ts.
 // 4. The segments must account for all other files: see snapshot-only-writes.ts.
+// 5. What stays unknown can still look like another history: see suspected-history.ts.
 
-import { countWords } from '../../../model/wording.js';
+import { countWords, formatList } from '../../../model/wording.js';
 import { isEmptyTree } from '../disk/disk-content.js';
 import { type DiskFiles, newestFirst, zxidText } from '../disk/disk-files.js';
 import type { TimedZxid, RecordRun } from '../formats/log-format.js';
@@ -20,6 +21,7 @@ import { type LogOutline, outlineOf, type LogSegment } from './log-segments.js';
 import { visitRecords, formatTimedZxid } from '../disk/log-records.js';
 import { type HistoryComparison, type NotContained, notContained } from './comparison-result.js';
 import { checkFilesBesideLogs } from './snapshot-only-writes.js';
+import { suspicionAbout } from './suspected-history.js';
 
 export interface HistoryQuestion {
   readonly disk: DiskFiles;
@@ -43,7 +45,11 @@ export async function compareHistory(question: HistoryQuestion): Promise<History
       (question.depth === 'all-logs' ? null : await quickAnswer(question)) ?? (await fullAnswer(question))
     );
   } catch (error) {
-    return notContained('unread', `its files can't be read: ${unknownBecause(error).reason}`);
+    const unread = notContained('unread', `its files can't be read: ${unknownBecause(error).reason}`);
+    const { disk } = question;
+    const served = await question.served();
+    const others = served.kind === 'served' ? served.disks : [];
+    return { ...unread, suspicion: suspicionAbout(disk, disk.listing.logStarts, others) };
   }
 }
 
@@ -57,9 +63,13 @@ async function quickAnswer(question: HistoryQuestion): Promise<NotContained | nu
   if (disk.listing.logStarts.some((mark) => isSuspect(mark, served))) return null;
   const lookup = last === null ? null : await findTransaction(served, last, 'logged');
   if (lookup?.kind === 'differs' || lookup?.kind === 'skipped') return null;
-  return lookup?.kind === 'unread'
-    ? notContained('unread', lookup.reason)
-    : notContained('unknown', 'not all its logs were read');
+  const answer =
+    lookup?.kind === 'unread'
+      ? notContained('unread', lookup.reason)
+      : notContained('unknown', 'not all its logs were read');
+  if (lookup?.kind === 'found') return answer;
+  const unplaced = [...(last === null ? [] : [last]), ...disk.listing.logStarts];
+  return { ...answer, suspicion: suspicionAbout(disk, unplaced, served.disks) };
 }
 
 async function fullAnswer(question: HistoryQuestion): Promise<HistoryComparison> {
@@ -68,10 +78,12 @@ async function fullAnswer(question: HistoryQuestion): Promise<HistoryComparison>
   const served = await historyToSearch(question, outline.segments.at(-1)?.last ?? null);
   if (served.kind !== 'served') return served;
   const doubts: NotContained[] = [];
+  const unplaced: TimedZxid[] = [];
   for (const segment of outline.segments.toReversed()) {
     const answer = await compareSegment({ disk, served, outline }, segment);
     if (answer.kind !== 'contained') doubts.push(answer);
     if (answer.kind === 'other-history') break;
+    if (isUndecided(answer)) unplaced.push(...endsOf(segment.runs));
   }
   if (doubts.at(-1)?.kind !== 'other-history')
     doubts.push(
@@ -84,7 +96,21 @@ async function fullAnswer(question: HistoryQuestion): Promise<HistoryComparison>
   const [worst] = (['other-history', 'unconfirmed', 'unread', 'unknown'] as const).flatMap((kind) =>
     doubts.filter((doubt) => doubt.kind === kind),
   );
-  return worst === undefined ? contained : { ...worst, before: zxidBehind(worst.last, disk, outline) };
+  if (worst === undefined) return contained;
+  const before = zxidBehind(worst.last, disk, outline);
+  if (worst.kind === 'other-history') return { ...worst, before };
+  const suspicion =
+    doubts.find((doubt) => doubt.suspicion !== null)?.suspicion ??
+    (doubts.some(isUndecided) ? suspicionAbout(disk, unplaced, served.disks) : null);
+  return { ...worst, before, suspicion };
+}
+
+function endsOf(runs: readonly RecordRun[]): readonly TimedZxid[] {
+  return runs.flatMap(({ first, last }) => [first, last]);
+}
+
+function isUndecided({ kind }: HistoryComparison): boolean {
+  return kind === 'unknown' || kind === 'unread';
 }
 
 /** The served history, unless the answer is clear without a search in it. `last`: the newest transaction in the disk's logs. */
@@ -184,7 +210,7 @@ async function transactionAnswer(comparison: Comparison, mark: TimedZxid): Promi
     case 'no-log':
       return notContained(
         'unknown',
-        `the logs of the serving members do not show whether they have its transaction ${formatTimedZxid(mark)}`,
+        `the logs of ${formatList(comparison.served.disks.map(({ name }) => name))} do not show whether their history has its transaction ${formatTimedZxid(mark)}`,
         mark,
       );
     case 'unread':
@@ -206,12 +232,16 @@ async function skippedAnswer(
   }
   const ofShared =
     shared === null ? notContained('unknown', lacking) : await transactionAnswer(comparison, shared);
-  if (writes > 0 && ofShared.kind !== 'other-history')
-    return notContained(
-      'unconfirmed',
-      `${lacking}. A crash of the leader leaves such transactions, for which no client got an answer`,
-      mark,
+  if (writes > 0 && ofShared.kind !== 'other-history') {
+    const reason = `${lacking}. A crash of the leader leaves such transactions, for which no client got an answer`;
+    // The times of the skipped transactions say nothing: a leader that was frozen logs them after the next one was elected.
+    const earlier = endsOf(outline.segments.flatMap(({ runs }) => runs)).filter(
+      ({ zxid }) => zxid <= skipped.after,
     );
+    const suspicion =
+      ofShared.kind === 'contained' ? null : suspicionAbout(disk, [shared ?? mark, ...earlier], served.disks);
+    return { ...notContained('unconfirmed', reason, mark), suspicion };
+  }
   return ofShared.kind === 'contained' ? contained : { ...ofShared, last: mark };
 }
 

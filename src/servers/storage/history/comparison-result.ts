@@ -14,6 +14,8 @@ export interface NotContained {
   readonly last: TimedZxid | null;
   /** The value of `recover --before` that chooses this part. Null: it is the newest part of the disk. */
   readonly before: string | null;
+  /** A sign of another history that is no proof, as a clause like `reason`. Null: there is none, or `kind` says more. */
+  readonly suspicion: string | null;
 }
 
 export type HistoryComparison = { readonly kind: 'contained' } | NotContained;
@@ -23,5 +25,5 @@ export function notContained(
   reason: string,
   last: TimedZxid | null = null,
 ): NotContained {
-  return { kind, reason, last, before: null };
+  return { kind, reason, last, before: null, suspicion: null };
 }
