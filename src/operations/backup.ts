@@ -8,13 +8,19 @@ import { withClusterFile } from '../engine/contract/member-checks.js';
 import { spell } from '../engine/contract/next-command.js';
 import { capital } from '../model/wording.js';
 import type { SavedBackup } from '../output/recovery/backup-document.js';
-import type { ArchiveOutput, NoBackup } from '../servers/backup/create/take-backup.js';
+import type { LiveCluster } from '../platforms/contract/live-cluster.js';
+import type {
+  ArchiveOutput,
+  BackupJob,
+  NoBackup,
+  TakenBackup,
+} from '../servers/backup/create/take-backup.js';
 import { backupWarnings } from './backup/backup-warnings.js';
 import { intoNewFile, intoStream } from './backup/archive-output.js';
 import { clusterFile, readClusterInOutage } from './cluster/cluster-file.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
 import type { Operator } from './operator.js';
-import { type Failed, notAsExpected, refuseIfAborted } from './problem.js';
+import { type Failed, notAsExpected, type ProblemError, refuseIfAborted } from './problem.js';
 import { version } from './version.js';
 
 const requestSchema = z.strictObject({
@@ -55,7 +61,17 @@ async function copyCluster(
   const cluster = await withReachabilityMonitor(signal, (monitor) =>
     readClusterInOutage(context, clusterFile(context, named), monitor),
   );
-  const about = {
+  // Other users of the library do not load the code for tar.
+  const { takeBackup } = await import('../servers/backup/create/take-backup.js');
+  const about = aboutArchive(cluster, createdAt);
+  const end = await takeBackup({ access: cluster.disks(signal), about, output, say, warn });
+  if (end.kind === 'written') return describeBackup(end, cluster, file, named);
+  refuseIfAborted(signal);
+  throw noBackupProblem(end, named);
+}
+
+function aboutArchive(cluster: LiveCluster, createdAt: number): BackupJob['about'] {
+  return {
     schema: 'succession.backup/1',
     createdBy: `succession ${version}`,
     createdAt,
@@ -63,19 +79,24 @@ async function copyCluster(
     platform: cluster.platform,
     zookeeper: cluster.zookeeperVersion,
     members: cluster.ensemble.map(({ address }) => cluster.placeOf(address)),
-  } as const;
-  // Other users of the library do not load the code for tar.
-  const { takeBackup } = await import('../servers/backup/create/take-backup.js');
-  const end = await takeBackup({ access: cluster.disks(signal), about, output, say, warn });
-  if (end.kind !== 'written') {
-    refuseIfAborted(signal);
-    const [fault, ...remedy] = noBackupWords(end, spell({ kind: 'status' }, named));
-    const repairs = end.differing.map((finding) => capital(withClusterFile(finding, named ?? '').remedy));
-    throw notAsExpected(
-      `There is no backup: ${fault}.`,
-      ...[...end.seen, ...repairs, ...remedy].map((line) => `  ${line}`),
-    );
-  }
+  };
+}
+
+function noBackupProblem(end: NoBackup, named: string | undefined): ProblemError {
+  const [fault, ...remedy] = noBackupWords(end, spell({ kind: 'status' }, named));
+  const repairs = end.differing.map((finding) => capital(withClusterFile(finding, named ?? '').remedy));
+  return notAsExpected(
+    `There is no backup: ${fault}.`,
+    ...[...end.seen, ...repairs, ...remedy].map((line) => `  ${line}`),
+  );
+}
+
+function describeBackup(
+  end: TakenBackup,
+  cluster: LiveCluster,
+  file: string | null,
+  named: string | undefined,
+): Omit<SavedBackup, 'file'> {
   const { manifest, leftOut, count, compared, agreement } = end;
   const notes = [
     ...leftOut.map(

@@ -1,4 +1,4 @@
-// Tries the members that agree with the majority in turn, until one has given a whole archive.
+// The work of a backup: it tries the members that agree with the majority in turn, until one has given a whole archive.
 
 import type { MemberChecks, MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { Address } from '../../../model/ensemble.js';
@@ -11,7 +11,7 @@ import { dataQueriesOf } from '../../checks/data/data-queries.js';
 import { servingLeader } from '../../storage/history/ensemble-history.js';
 import type { DiskAccess } from '../../storage/disk-access.js';
 import { type Agreement, agreeingMembers } from './agreeing-members.js';
-import { chooseParts, type RunningMember } from './choose-file-parts.js';
+import { chooseParts, type ChosenParts, type RunningMember } from './choose-file-parts.js';
 import { committedZxid } from './committed-zxid.js';
 import { type BackupCandidate, listedRestoreWindow, rankedMembers } from './restore-window.js';
 import type { BackupManifest } from './manifest.js';
@@ -53,78 +53,153 @@ export interface TakenBackup extends WrittenArchive {
 
 type BackupEnd = TakenBackup | NoBackup;
 
+/** Throws only as the output does. */
+export function takeBackup(job: BackupJob): Promise<BackupEnd> {
+  return withRetries(job, async () => {
+    const members = await findServingMembers(job);
+    if (members.kind !== 'serving') return members;
+    const compared = await compareMembers(job, members);
+    if (compared.kind !== 'compared') return compared;
+    return tryEachMember(job, compared, {
+      scan: (member) => chooseFiles(job, member),
+      save: (member, parts) => saveArchive(job, compared, member, parts),
+    });
+  });
+}
+
 /** Further rounds outlast a usual election. */
 const pausesMs = [2000, 5000];
 
-/** Throws only as the output does. */
-export async function takeBackup(job: BackupJob): Promise<BackupEnd> {
-  const { signal } = job.access;
-  let end = await tryMembers(job);
+async function withRetries(
+  { access: { signal }, say }: BackupJob,
+  round: () => Promise<BackupEnd>,
+): Promise<BackupEnd> {
+  let end = await round();
   for (const pauseMs of pausesMs) {
     if (end.kind === 'written' || end.kind === 'broken-off' || signal.aborted) break;
-    job.say(`No member has given a backup. Trying again in ${pauseMs / 1000} s.`);
+    say(`No member has given a backup. Trying again in ${pauseMs / 1000} s.`);
     await pause(pauseMs, signal);
-    end = await tryMembers(job);
+    end = await round();
   }
   return end;
 }
 
-async function tryMembers({ access, about, output, say, warn }: BackupJob): Promise<BackupEnd> {
+/** What was last seen of each member. */
+type Evidence = ReadonlyMap<Address, string>;
+
+function noBackup(
+  kind: NoBackup['kind'],
+  evidence: Evidence,
+  differing: NoBackup['differing'] = [],
+): NoBackup {
+  return { kind, differing, seen: [...evidence].map(([address, seen]) => `${address}: ${seen}`) };
+}
+
+interface ServingMembers {
+  readonly kind: 'serving';
+  /** The followers, and then the leader. */
+  readonly serving: readonly ServiceObservation[];
+  readonly leader: Address | null;
+  readonly evidence: Evidence;
+}
+
+async function findServingMembers({ access, about }: BackupJob): Promise<ServingMembers | NoBackup> {
   const services = await Promise.all(about.members.map(({ address }) => access.observeService(address)));
-  const reasons = new Map(services.map(({ address, evidence }) => [address, evidence]));
-  const failed = (kind: NoBackup['kind'], differing: NoBackup['differing'] = []): NoBackup => ({
-    kind,
-    differing,
-    seen: [...reasons].map(([address, reason]) => `${address}: ${reason}`),
-  });
-  if (await hasTwoQuorums(access, services)) return failed('two-ensembles');
+  const evidence = new Map(services.map((service) => [service.address, service.evidence]));
+  if (await hasTwoQuorums(access, services)) return noBackup('two-ensembles', evidence);
   const leader = servingLeader(services);
   const serving = [...services.filter(({ mode }) => mode === 'follower'), ...(leader ? [leader] : [])];
-  if (serving.length === 0) return failed('none-serves');
+  if (serving.length === 0) return noBackup('none-serves', evidence);
+  return { kind: 'serving', serving, leader: leader?.address ?? null, evidence };
+}
+
+interface ComparedMembers extends Pick<ServingMembers, 'leader' | 'evidence'> {
+  readonly kind: 'compared';
+  readonly agreement: Agreement;
+  /** The members whose data a backup may take. */
+  readonly candidates: readonly Candidate[];
+}
+
+/** Compares their data, and lists their disks to see how far back each one reaches. */
+async function compareMembers(
+  { access, about }: BackupJob,
+  { serving, leader, evidence: observed }: ServingMembers,
+): Promise<ComparedMembers | NoBackup> {
   const [agreement, listings] = await Promise.all([
-    agreeingMembers(dataQueriesOf(access), serving, services.length),
+    agreeingMembers(dataQueriesOf(access), serving, about.members.length),
     Promise.all(serving.map(({ address }) => listDisk(access, address).catch(unknownBecause))),
   ]);
   const { differing, trusted, doubted } = agreement;
-  for (const { host, seen } of differing) if (host !== null) reasons.set(host, seen);
-  if (trusted.length === 0) return failed('no-majority');
-  let waiting = serving.flatMap(({ address, version }, index): readonly Candidate[] => {
+  const evidence = new Map(observed);
+  for (const { host, seen } of differing) if (host !== null) evidence.set(host, seen);
+  if (trusted.length === 0) return noBackup('no-majority', evidence);
+  const candidates = serving.flatMap(({ address, version }, index): readonly Candidate[] => {
     const disk = listings[index];
     const reach = disk !== undefined && 'listing' in disk ? listedRestoreWindow(disk.listing) : null;
-    const standing = { isLeader: address === leader?.address, isDoubted: doubted.includes(address) };
+    const standing = { isLeader: address === leader, isDoubted: doubted.includes(address) };
     return trusted.includes(address) ? [{ address, version, ...standing, reach, wasScanned: false }] : [];
   });
+  return { kind: 'compared', agreement, candidates, leader, evidence };
+}
+
+/** Both throw {@link DiskUnknownError} if this member can't give a whole archive. */
+interface MemberSteps {
+  readonly scan: (member: Candidate) => Promise<ChosenParts>;
+  readonly save: (member: Candidate, parts: ChosenParts) => Promise<TakenBackup>;
+}
+
+/** The best member first. A failure leads to the next one, if the output can be rewound. */
+async function tryEachMember(
+  { access, output, say, warn }: BackupJob,
+  { candidates, agreement: { differing }, evidence: compared }: ComparedMembers,
+  { scan, save }: MemberSteps,
+): Promise<BackupEnd> {
+  const evidence = new Map(compared);
+  let waiting = candidates;
   while (!access.signal.aborted) {
     const [best, ...others] = rankedMembers(waiting);
     if (best === undefined) break;
-    const { address, version } = best;
+    const { address } = best;
     waiting = others;
     try {
-      say(`Reading the snapshots and logs of ${address}.`);
-      const parts = await chooseParts(runningMember(access, address, say));
+      const parts = await scan(best);
       const scanned = { ...best, reach: parts.reach, wasScanned: true };
       if (!best.wasScanned && parts.hasGap && rankedMembers([scanned, ...others])[0] !== scanned) {
         say(`The logs of ${address} have a gap, so another member can reach further back.`);
         waiting = [scanned, ...others];
         continue;
       }
-      const source = { ...about, zookeeper: version ?? about.zookeeper, member: address };
-      return {
-        kind: 'written',
-        agreement,
-        compared: parts.hasDigest && agreement.byDigests ? 'digests' : agreement.byCounts,
-        leader: leader?.address ?? null,
-        ...(await writeArchive(parts, source, output.write, say)),
-      };
+      return await save(best, parts);
     } catch (error) {
       const { reason } = unknownBecause(error);
       if (access.signal.aborted || !(await output.rewind()))
         return { kind: 'broken-off', seen: [`${address}: ${reason}`], differing };
-      reasons.set(address, reason);
+      evidence.set(address, reason);
       warn(`No backup from ${address}: ${reason}`);
     }
   }
-  return failed('none-whole', differing);
+  return noBackup('none-whole', evidence, differing);
+}
+
+function chooseFiles({ access, say }: BackupJob, { address }: Candidate): Promise<ChosenParts> {
+  say(`Reading the snapshots and logs of ${address}.`);
+  return chooseParts(runningMember(access, address, say));
+}
+
+async function saveArchive(
+  { about, output, say }: BackupJob,
+  { agreement, leader }: ComparedMembers,
+  { address, version }: Candidate,
+  parts: ChosenParts,
+): Promise<TakenBackup> {
+  const source = { ...about, zookeeper: version ?? about.zookeeper, member: address };
+  return {
+    kind: 'written',
+    agreement,
+    compared: parts.hasDigest && agreement.byDigests ? 'digests' : agreement.byCounts,
+    leader,
+    ...(await writeArchive(parts, source, output.write, say)),
+  };
 }
 
 interface Candidate extends BackupCandidate {
