@@ -3,14 +3,16 @@
 import { resolve } from 'node:path';
 import * as z from 'zod';
 import { confirmedRisks } from '../planner/confirmed-risks.js';
+import type { LiveCluster } from '../platforms/contract/live-cluster.js';
+import type { RecoveryRequest } from '../servers/recovery/recovery-request.js';
 import { clusterFile, readClusterInOutage } from './cluster/cluster-file.js';
 import { identityOf } from './cluster/cluster-runs.js';
-import { commonFields, lineSchema, operate } from './operate.js';
+import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
 import type { Operator, Planned } from './operator.js';
 import { namesOf } from './planning/full-names.js';
 import type { Failed } from './problem.js';
 import { localHistory } from './recovery/local-history.js';
-import { planRecovery } from './recovery/plan-recovery.js';
+import { type PlannedRecovery, planRecovery } from './recovery/plan-recovery.js';
 import { lostHostsOf, recoveryFields, sourceOf } from './recovery/recovery-fields.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
 import { type Declined, hasConsent } from './run/consent.js';
@@ -40,39 +42,52 @@ export function recover(options: RecoverOptions, operator: Operator = {}): Promi
   return operate(requestSchema, options, operator, async (context, fields): Promise<RecoverOutcome> => {
     const file = clusterFile(context, fields.cluster);
     const described = await readClusterInOutage(context, file);
-    const names = namesOf(described);
-    const wanted = {
-      ...lostHostsOf(fields, names),
-      source: sourceOf(fields, names),
-      takesOver: fields.takeOver,
-      sessions: fields.sessions,
-      isDryRun: fields.dryRun,
-      overrides: [
-        ...(fields.allowDamagedSource ? (['--allow-damaged-source'] as const) : []),
-        ...(fields.ignoreLogs ? (['--ignore-logs'] as const) : []),
-      ],
-    };
+    const request = recoveryRequestOf(fields, described, file);
     const history = await localHistory(context.home, identityOf(described, file));
-    const { cluster, plan, notes } = await planRecovery(
-      context,
-      described,
-      { ...wanted, clusterFile: file },
-      history,
-    );
-    const annotated = { plan, notes, assumesHealth: false };
+    const planned = await planRecovery(context, described, request, history);
+    const annotated = { plan: planned.plan, notes: planned.notes, assumesHealth: false };
     if (fields.dryRun) return { kind: 'planned', ...annotated };
-    const review = { ...annotated, cluster: cluster.name, risks: confirmedRisks(plan) };
+    const review = { ...annotated, cluster: planned.cluster.name, risks: confirmedRisks(planned.plan) };
     if (!(await hasConsent(context, review))) return { kind: 'declined', review };
-    const folder = await announceRun(context);
-    const end = await beginRun(context, {
-      purpose: 'apply',
-      folder,
-      plan,
-      settings: cluster.settingsFor(plan),
-      servers: { kind: 'live', cluster, observers: [] },
-      choices: { backup: true, ignore: [], load: productionLoad, notify: fields },
-      clusterFile: resolve(file),
-    });
-    return concludeRun(context, folder, end);
+    return runRecovery(context, planned, fields, file);
   });
+}
+
+type Fields = z.output<typeof requestSchema>;
+
+/** Throws bad input if the options contradict each other. */
+function recoveryRequestOf(fields: Fields, described: LiveCluster, file: string): RecoveryRequest {
+  const names = namesOf(described);
+  return {
+    ...lostHostsOf(fields, names),
+    source: sourceOf(fields, names),
+    takesOver: fields.takeOver,
+    sessions: fields.sessions,
+    isDryRun: fields.dryRun,
+    overrides: [
+      ...(fields.allowDamagedSource ? (['--allow-damaged-source'] as const) : []),
+      ...(fields.ignoreLogs ? (['--ignore-logs'] as const) : []),
+    ],
+    clusterFile: file,
+  };
+}
+
+/** `recoveryTasks` lists what the run does on the hosts. */
+async function runRecovery(
+  context: OperationContext,
+  { cluster, plan }: PlannedRecovery,
+  fields: Fields,
+  file: string,
+): Promise<RunOutcome> {
+  const folder = await announceRun(context);
+  const end = await beginRun(context, {
+    purpose: 'apply',
+    folder,
+    plan,
+    settings: cluster.settingsFor(plan),
+    servers: { kind: 'live', cluster, observers: [] },
+    choices: { backup: true, ignore: [], load: productionLoad, notify: fields },
+    clusterFile: resolve(file),
+  });
+  return concludeRun(context, folder, end);
 }

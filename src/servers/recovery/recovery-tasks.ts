@@ -1,11 +1,4 @@
 // The work of a recovery, as tasks in their order. recovery-driver.ts names what differs between the platforms.
-//
-// 1. Mark each host with the name of the run, so that no second recovery can change it.
-// 2. Stop all survivors. None can start again by itself.
-// 3. Keep the files of each disk, compare the disks, and journal which data all servers get.
-// 4. Copy these data beside the data of each server, with a log that ends their sessions. Hosts get a backup or a past moment before step 2.
-// 5. Give each server the data, a much higher epoch and the new server list.
-// 6. Start the servers. All have the same data, so their order does not matter.
 
 import { failed } from '../../engine/contract/outcome.js';
 import type { Outcome } from '../../engine/contract/platform.js';
@@ -44,64 +37,117 @@ export function recoveryTasks(
   recovery: Recovery,
   limitMs: number,
 ): RunTasks {
-  const targets = addressesIn(plan.to, plan.observers?.to ?? []);
-  const hostsOf = ({ run, signal, progress }: TaskContext): RecoveryHosts => ({
+  const job = { driver, plan, recovery, targets: addressesIn(plan.to, plan.observers?.to ?? []) };
+  const [claim, copy] = [claimHostsTask(job), copyDataTask(job)];
+  return {
+    beforeRun: () => [claim, ...(copiesEarly(job) ? [copy] : [])],
+    beforeStage: () => [
+      ...driverTasks(job, driver.beforeStop),
+      stopAllTask(job),
+      keepDisksTask(job),
+      ...driverTasks(job, driver.afterKeeping),
+      compareDisksTask(job),
+      ...(copiesEarly(job) ? [] : [copy]),
+      replaceDataTask(job),
+      startAllTask(job),
+    ],
+    afterStage: () => [compareDataTask(job, limitMs)],
+    afterRun: (stages) => [...driver.lastChecks(stages), releaseHostsTask(job)],
+    otherRecoveries: (state) => otherRecoveries(driver, plan, recovery, state),
+  };
+}
+
+interface RecoveryJob extends Pick<RecoveryContext, 'plan' | 'recovery' | 'targets'> {
+  readonly driver: RecoveryDriver;
+}
+
+function claimHostsTask(job: RecoveryJob): Task {
+  return changeTask(
+    job,
+    'claim-hosts',
+    'mark the hosts, so that no other recovery changes them',
+    job.driver.claim,
+  );
+}
+
+/** Afterwards no survivor can start again by itself. */
+function stopAllTask(job: RecoveryJob): Task {
+  return changeTask(job, 'stop-all', 'stop all surviving servers', (work) => stopAll(job.driver, work));
+}
+
+function keepDisksTask(job: RecoveryJob): Task {
+  return changeTask(job, 'keep-disks', 'keep the files of each surviving disk', keepDisks);
+}
+
+/** Journals which data all servers get. */
+function compareDisksTask({ driver, plan, recovery }: RecoveryJob): Task {
+  return readingTask('compare-disks', 'compare what the stopped disks hold', (context) =>
+    compareDisks(driver, hostsOf(driver, context), recovery, requestOf(plan, recovery, context.clusterFile)),
+  );
+}
+
+/** The copy lies beside the data of each server. */
+function copyDataTask(job: RecoveryJob): Task {
+  const ofSessions = job.recovery.sessions?.kind === 'end' ? ', and end all sessions in them' : '';
+  return changeTask(job, 'copy-data', `copy the data to ${formatList(job.targets)}${ofSessions}`, copySource);
+}
+
+/** A backup or a past moment can't change any more. To copy it before the servers stop shortens the outage. */
+function copiesEarly({ driver, recovery: { source } }: RecoveryJob): boolean {
+  return driver.copiesEarly && (source.kind === 'backup' || 'path' in source || source.cut !== undefined);
+}
+
+function replaceDataTask(job: RecoveryJob): Task {
+  const sentence = 'give each server the data, a much higher epoch and the new server list';
+  return changeTask(job, 'replace-data', sentence, (work) => replaceData(job.driver, work));
+}
+
+/** All servers have the same data, so their order does not matter. */
+function startAllTask(job: RecoveryJob): Task {
+  return changeTask(job, 'start-all', 'start all servers', job.driver.start);
+}
+
+function compareDataTask({ driver, targets }: RecoveryJob, limitMs: number): Task {
+  const sentence = 'compare the data of all servers with each other and with the source';
+  return readingTask('compare-data', sentence, (context) =>
+    compareRecoveredData(driver, choiceOf(context), targets, limitMs, context),
+  );
+}
+
+function releaseHostsTask(job: RecoveryJob): Task {
+  return changeTask(
+    job,
+    'release-hosts',
+    'remove the mark of the recovery from the hosts',
+    job.driver.release,
+  );
+}
+
+function driverTasks(job: RecoveryJob, tasks: readonly DriverTask[] = []): readonly Task[] {
+  return tasks.map(({ id, kind, sentence, perform }) => ({
+    ...changeTask(job, kind, sentence, perform),
+    id,
+  }));
+}
+
+function changeTask(
+  { driver, plan, recovery, targets }: RecoveryJob,
+  kind: TaskKind,
+  sentence: string,
+  perform: (work: RecoveryContext) => Promise<Outcome>,
+): Task {
+  return repeatableTask(kind, sentence, (context) =>
+    perform({ hosts: hostsOf(driver, context), plan, recovery, targets, context }),
+  );
+}
+
+function hostsOf(driver: RecoveryDriver, { run, signal, progress }: TaskContext): RecoveryHosts {
+  return {
     cluster: driver.cluster,
     transport: driver.diskTransport(run),
     signal,
     run,
     say: (text) => progress({ kind: 'note', text }),
-  });
-  const change = (
-    kind: TaskKind,
-    sentence: string,
-    perform: (work: RecoveryContext) => Promise<Outcome>,
-  ): Task =>
-    repeatableTask(kind, sentence, (context) =>
-      perform({ hosts: hostsOf(context), plan, recovery, targets, context }),
-    );
-
-  const ofDriver = (tasks: readonly DriverTask[] = []): readonly Task[] =>
-    tasks.map(({ id, kind, sentence, perform }) => ({ ...change(kind, sentence, perform), id }));
-  const claim = change('claim-hosts', 'mark the hosts, so that no other recovery changes them', driver.claim);
-  const copy = change(
-    'copy-data',
-    `copy the data to ${formatList(targets)}${recovery.sessions?.kind === 'end' ? ', and end all sessions in them' : ''}`,
-    copySource,
-  );
-  const { source } = recovery;
-  const isSourceFixed = source.kind === 'backup' || 'path' in source || source.cut !== undefined;
-  const isCopiedEarly = isSourceFixed && driver.copiesEarly;
-  return {
-    beforeRun: () => [claim, ...(isCopiedEarly ? [copy] : [])],
-    beforeStage: () => [
-      ...ofDriver(driver.beforeStop),
-      change('stop-all', 'stop all surviving servers', (work) => stopAll(driver, work)),
-      change('keep-disks', 'keep the files of each surviving disk', keepDisks),
-      ...ofDriver(driver.afterKeeping),
-      readingTask('compare-disks', 'compare what the stopped disks hold', (context) =>
-        compareDisks(driver, hostsOf(context), recovery, requestOf(plan, recovery, context.clusterFile)),
-      ),
-      ...(isCopiedEarly ? [] : [copy]),
-      change(
-        'replace-data',
-        'give each server the data, a much higher epoch and the new server list',
-        (work) => replaceData(driver, work),
-      ),
-      change('start-all', 'start all servers', driver.start),
-    ],
-    afterStage: () => [
-      readingTask(
-        'compare-data',
-        'compare the data of all servers with each other and with the source',
-        (context) => compareRecoveredData(driver, choiceOf(context), targets, limitMs, context),
-      ),
-    ],
-    afterRun: (stages) => [
-      ...driver.lastChecks(stages),
-      change('release-hosts', 'remove the mark of the recovery from the hosts', driver.release),
-    ],
-    otherRecoveries: (state) => otherRecoveries(driver, plan, recovery, state),
   };
 }
 
