@@ -4,7 +4,7 @@ import { type Address, describeEnsemble, idOf, sameEnsemble } from '../../model/
 import { duration } from '../../model/duration.js';
 import type { WriteProbeReading } from '../../model/write-probe.js';
 import type { Condition, Expectation } from '../contract/expectation.js';
-import type { DigestTrack, DigestTracks } from '../observe/digest-tracks.js';
+import { type DigestTrack, type DigestTracks, oddServers } from '../observe/digest-tracks.js';
 import type { FailureCode } from '../contract/failure.js';
 import { acceptsConnections, hasNoPath } from '../../model/member-condition.js';
 import type { ServiceObservation } from '../../model/server-report.js';
@@ -278,8 +278,20 @@ function digestsAgree(expectation: Expectation, services: Services, digests: Dig
   const differing = counts('differs');
   if (differing.length === 0)
     return condition('digests', 'pass', `no new mismatch (earlier ones: ${counts('agrees').join(', ')})`);
-  const about = counting.filter(([, { verdict }]) => verdict === 'differs').map(([address]) => address);
-  return alarm('digests', 'diverged', `mismatches rise with each write: ${differing.join(', ')}`, about);
+  const hosts = counting.filter(([, { verdict }]) => verdict === 'differs').map(([address]) => address);
+  // A seed has just copied the data of the leader, and is no member.
+  const voters = [...services.values()].filter(
+    ({ address, mode }) =>
+      (mode === 'leader' || mode === 'follower') && !expectation.distrusted.includes(address),
+  );
+  const about = oddServers(hosts, voters);
+  const leader = about.find((address) => !hosts.includes(address));
+  const rising = `mismatches rise with each write: ${differing.join(', ')}`;
+  const seen =
+    leader === undefined
+      ? rising
+      : `the leader ${leader} has other data than all its followers, whose ${rising}`;
+  return alarm('digests', 'diverged', seen, about);
 }
 
 function writesFlow(writeProbe: WriteProbeReading): Condition {

@@ -47,6 +47,10 @@ function remedyOfAlarm(code: FailureCode | null, about: readonly Address[]): rea
     return [
       'find out what has started that server, such as Exhibitor, Puppet or a job of cron, and pause it on all members',
     ];
+  if (code === 'diverged')
+    return [
+      `read the znodes that matter to you on each member, and decide whether the data of ${about.join(' and ')} are wrong. A rebuild keeps a disk that differs`,
+    ];
   if (code === 'seed-failed')
     return [`correct what this message and the log on ${about.join(' and ')} report. No member was changed`];
   return code === 'gate-limit' ? ['correct what this message names'] : [readLogsRemedy];
@@ -58,7 +62,7 @@ const expectedByCode: Partial<Record<FailureCode, string>> = {
   'member-down': 'every member runs and accepts connections, unless a step has stopped it',
   'wrong-member': 'every server runs with the id and the server list of this stage',
   agents: 'the agents reach each master, and the agents and frameworks that were active are active again',
-  diverged: 'no digest mismatches: a server that differs must start again from an empty disk',
+  diverged: 'the same data on all members',
   'seed-failed': 'the new member copies all data as an observer',
   'lost-writes': 'a read finds every write that was acknowledged before it',
 };

@@ -57,7 +57,7 @@ export function decide(situation: Situation): Decision {
     case 'data-differ':
       return round.rest.kind === 'proved'
         ? { kind: 'reseed', host: round.host, evidence: round.failure.message }
-        : stop(unprovedReseed(round.failure, round.host, round.rest));
+        : stop(unprovedReseed(round.failure, round.rest));
     case 'aborted':
       return { kind: 'end', end: pausedBy('abort') };
     case 'unexpected-state':

@@ -27,6 +27,7 @@ import type { Run } from '../run/run.js';
 import { isQuietTimeDue } from '../tasks/quiet-time.js';
 import type { Memory } from './memory.js';
 import { recordDeviations, recordProgress } from './record-progress.js';
+import { waysToSameData } from './other-data.js';
 import { asReseeded, reseedable } from './reseed.js';
 import { stuckLimitMs } from './stuck-leader.js';
 
@@ -251,11 +252,12 @@ async function explainFailedGate(
     memory.downChanges += 1;
     return { kind: 'down-member-changed' };
   }
-  const host =
-    failure.code === 'diverged' ? reseedable(run.log.state(), stage, stageState, about, leader) : null;
-  if (host === null) return { kind: 'unsafe', failure };
+  if (failure.code !== 'diverged') return { kind: 'unsafe', failure };
+  const advised = { ...failure, commands: waysToSameData(run.log.state(), stage, about) };
+  const host = reseedable(run.log.state(), stage, stageState, about, leader);
+  if (host === null) return { kind: 'unsafe', failure: advised };
   const rest = await prove(run, stage, asReseeded({ ...stageState, leader }, host));
-  return { kind: 'data-differ', host, failure, rest };
+  return { kind: 'data-differ', host, failure: advised, rest };
 }
 
 /**

@@ -46,16 +46,14 @@ export function asReseeded(stageState: StageState, host: Address): StageState {
   };
 }
 
-/** The failure if the rest of the stage is not safe while `host` has an empty disk. */
+/** The failure if the rest of the stage is not safe while the server that differs has an empty disk. */
 export function unprovedReseed(
   failure: Failure,
-  host: Address,
   rest: Exclude<ProvedRest, { readonly kind: 'proved' }>,
 ): Failure {
   return {
     ...failure,
     message: `${failure.message}; it can't start again from an empty disk now, because no order of the remaining steps is proved with that`,
     seen: [...failure.seen, ...(rest.kind === 'refuted' ? rest.failure.seen : [])],
-    next: [`while a quorum of the other members serves, stop ${host}, empty its data directory and start it`],
   };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type DigestTracks, trackDigests } from './digest-tracks.js';
+import { type DigestTracks, oddServers, trackDigests } from './digest-tracks.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 
 type Sample = readonly [count: number | null, writes: number, mode?: 'follower' | null];
@@ -71,4 +71,17 @@ describe('a count of digest mismatches', () => {
     expect(compiled(...settled, [90, 40], [90, 41], [90, 42], [90, 43]).at(-1)).toBe('agrees');
     expect(compiled(...settled, [0, 5], [12, 50]).at(-1)).toBe('unknown');
   });
+});
+
+test.each([
+  ['zk1', 'leader follower follower', 'zk2 zk3'],
+  ['zk2', 'leader follower follower', 'zk2'],
+  ['zk2', 'leader follower', 'zk2'],
+  ['zk2 zk3', 'leader follower follower follower follower', 'zk2 zk3'],
+  ['zk1', 'leader follower follower observer', 'zk2 zk3 zk4'],
+  ['zk4 zk1', 'observer follower follower leader', 'zk2 zk3'],
+  ['zk3 zk4', 'leader follower observer observer', 'zk3 zk4'],
+] as const)('%s is odd among %s if %s counts mismatches', (odd, modes, differing) => {
+  const serving = modes.split(' ').map((mode, index) => ({ address: `zk${index + 1}`, mode }));
+  expect(oddServers(differing.split(' '), serving as Parameters<typeof oddServers>[1]).join(' ')).toBe(odd);
 });

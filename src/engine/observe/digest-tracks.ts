@@ -13,6 +13,7 @@
 // compared eleven of these servers with their leader, and all nodes were equal.
 
 import type { Address } from '../../model/ensemble.js';
+import type { ServiceObservation } from '../../model/server-report.js';
 import type { Services } from './cluster-snapshot.js';
 
 /** How the mismatch count of one server has developed during a gate. */
@@ -48,6 +49,21 @@ export function trackDigests(tracks: DigestTracks, services: Services): DigestTr
     next.set(service.address, nextTrack(before, count, BigInt(service.zxid)));
   }
   return next;
+}
+
+/**
+ * The servers that probably have the wrong data. `differing` count mismatches, which a leader never does: the digests are its own. So
+ * if all followers count them, the leader is the odd one, with each observer that has its data. One against one proves nothing.
+ */
+export function oddServers(
+  differing: readonly Address[],
+  serving: readonly Pick<ServiceObservation, 'address' | 'mode'>[],
+): readonly Address[] {
+  const agreeing = serving.filter(({ address }) => !differing.includes(address));
+  const leader = agreeing.find(({ mode }) => mode === 'leader');
+  if (leader === undefined || differing.length < 2 || agreeing.some(({ mode }) => mode === 'follower'))
+    return differing;
+  return [...new Set([leader, ...agreeing])].map(({ address }) => address);
 }
 
 function nextTrack(before: DigestTrack | undefined, count: number, zxid: bigint): DigestTrack {

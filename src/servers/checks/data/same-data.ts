@@ -13,7 +13,7 @@ import {
 } from '../../../engine/contract/member-checks.js';
 import { type ByMember, notAvailable, unreadVerdict } from '../../../engine/contract/verdict.js';
 import type { Services } from '../../../engine/observe/cluster-snapshot.js';
-import { type DigestTracks, trackDigests } from '../../../engine/observe/digest-tracks.js';
+import { type DigestTracks, oddServers, trackDigests } from '../../../engine/observe/digest-tracks.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
@@ -119,20 +119,12 @@ function digestFindings(
 ): readonly MemberFinding[] {
   // A majority can be wrong too, for example if it has started empty. The counts help the operator to see that.
   const counts = `The numbers of nodes are ${formatList(serving.map(({ address, nodeCount }) => `${nodeCount ?? 'unknown'} on ${address}`))}`;
-  // The leader never differs from itself. If all others differ from it, it is probably the odd one.
-  if (differing.length >= 2 && differing.length === serving.length - 1)
-    return [
-      dataDiffer(
-        leader.address,
-        `the digest of its data differs from those of ${formatList(differing)}. ${counts}`,
-      ),
-    ];
-  return differing.map((address) =>
-    dataDiffer(
-      address,
-      `the digest of its data differs from that of the leader ${leader.address}. ${counts}`,
-    ),
-  );
+  return oddServers(differing, serving).map((address) => {
+    const others = differing.includes(address)
+      ? `that of the leader ${leader.address}`
+      : `those of ${formatList(differing)}`;
+    return dataDiffer(address, `the digest of its data differs from ${others}. ${counts}`);
+  });
 }
 
 /**

@@ -1,0 +1,38 @@
+// The commands after a gate has found members with other data, which the run may not rebuild by itself.
+
+import { type Address, sameEnsemble } from '../../model/ensemble.js';
+import { formatList } from '../../model/wording.js';
+import type { Stage } from '../../planner/plan.js';
+import { workOn } from '../../planner/work/stage-work.js';
+import { rebuildAfter } from '../contract/advise.js';
+import { offer, type OfferedCommand, rebuildOf, type RunDirection } from '../contract/next-command.js';
+import { isRollback, type RunState, stepsTakenIn } from '../journal/run-state.js';
+
+/**
+ * A rebuild compares and keeps the files of `hosts`, but it needs the lock, and one server list on all members. A plain rollback would stop at
+ * the same alarm. So a stage that has begun to change the list must end without these members. No pod can be given up.
+ */
+export function waysToSameData(
+  state: RunState,
+  stage: Stage,
+  hosts: readonly Address[],
+): readonly OfferedCommand[] {
+  const { run, plan, clusterFile } = state;
+  const hasBegun = isRollback(state) || stepsTakenIn(state, stage).some(({ step }) => step.kind !== 'seed');
+  if (!hasBegun || sameEnsemble(stage.from, stage.ensemble) || workOn(plan.platform, stage).kind === 'resize')
+    return rebuildAfter({ kind: 'abandon', run }, hosts, clusterFile);
+  const names = formatList(hosts);
+  const lost = hosts.map((address) => ({ address, condition: 'down' }) as const);
+  const without = (kind: RunDirection, purpose: string): OfferedCommand =>
+    offer({ kind, run, lost }, purpose);
+  return [
+    without(
+      'rollback',
+      `if the data of ${names} are wrong, stop ZooKeeper there. Writes pause if the others are no quorum. Then roll back without ${names}`,
+    ),
+    ...(isRollback(state)
+      ? []
+      : [without('resume', `or, after that stop, finish the stage without ${names}`)]),
+    offer(rebuildOf(hosts), `after the end of this run, rebuild ${names}, if still a member`, clusterFile),
+  ];
+}
