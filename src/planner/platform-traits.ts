@@ -1,5 +1,6 @@
 // What the planner and the views must know about a platform.
 
+import type { DataStorage } from '../model/data-advice.js';
 import type { AddressKind } from '../model/address.js';
 import type { IdPolicy } from '../model/ensemble.js';
 import type { Fault } from '../model/fault.js';
@@ -146,8 +147,7 @@ export interface PlatformTraits {
   readonly usualTasks: UsualTasks | null;
   /** What the operator must know before new addresses become members; null: nothing. */
   readonly newAddresses: Pick<Fault, 'rule' | 'message' | 'remedy'> | null;
-  /** How to empty a host before it can join again; the host's address follows. */
-  readonly clearHost: string;
+  readonly dataStorage: DataStorage;
 }
 
 const known = new Map<string, PlatformTraits>();

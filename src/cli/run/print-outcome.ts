@@ -6,6 +6,7 @@ import { offer, spell } from '../../engine/contract/next-command.js';
 import { outputsOf } from '../../engine/contract/task.js';
 import { readableRun, runFolder } from '../../engine/journal/run-folder.js';
 import { heldBeforeInstall, isRollback, type RunState } from '../../engine/journal/run-state.js';
+import { setAsideAdvice } from '../../model/data-advice.js';
 import { countWords, moment } from '../../model/wording.js';
 import { usualClusterFile } from '../../operations/cluster/cluster-file.js';
 import { drivenLines } from '../../operations/explain-problem.js';
@@ -79,8 +80,8 @@ function undoneHint({ plan, undoes }: RunState): string {
     (address) => !plan.to.some((member) => member.address === address),
   );
   if (hosts.length === 0) return 'The ensemble is as before the stage.';
-  const { clearHost } = traitsOf(plan.platform);
-  return `The ensemble is as before the stage. Before you plan it again, ${clearHost} ${hosts.join(', ')}.`;
+  const advice = setAsideAdvice(traitsOf(plan.platform).dataStorage, hosts.join(', '));
+  return `The ensemble is as before the stage. Before you plan it again: ${advice}.`;
 }
 
 /** Otherwise the next run of a configuration management brings the former server list back. */

@@ -4,7 +4,7 @@ import type { Address } from '../../model/ensemble.js';
 
 /** `seen` follows the address in a sentence: `10.0.0.4` + `has files of an earlier DC/OS: /opt/mesosphere`. */
 export type UsedHost =
-  /** No cluster is known to need the host. `command` empties it; the operator runs it there. */
+  /** No cluster is known to need the host. `command` sets its data aside, and empties it; the operator runs it there. */
   | { readonly kind: 'removable'; readonly address: Address; readonly seen: string; readonly command: string }
   /** A cluster can need the host, so `remedy` deletes nothing. */
   | { readonly kind: 'in-use'; readonly address: Address; readonly seen: string; readonly remedy: string };

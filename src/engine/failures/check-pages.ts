@@ -1,5 +1,6 @@
 // What each check of the members looks at, and what to do. Text in simple Markdown.
 
+import { backupsAdvice, podDeletionAdvice, purgeAdvice, setAsideAdvice } from '../../model/data-advice.js';
 import { emptyQuorumWarning } from '../../model/empty-servers.js';
 import type { CheckCode } from '../contract/check-codes.js';
 import type { FailureEntry } from '../contract/failure.js';
@@ -30,7 +31,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'As for `newer-data`. Of a serving member, only `--deep` reads all logs. Backups from before a recovery do not count.',
     remedy: [
       'Decide soon which data are right: autopurge deletes old logs. `succession status` prints the `recover` command that brings the former data back.',
-      'If the served data are right, move the backup out of `succession-backup`. For a log, run `succession apply --rebuild HOST --give-up-disk HOST`, which keeps the files.',
+      'If the served data are right, move the backup one folder up, out of `succession-backup`. For a log, run `succession apply --rebuild HOST --give-up-disk HOST`, which keeps the files.',
     ],
   },
   'data-differ': {
@@ -54,9 +55,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     cause: 'Old snapshots and logs that nothing deletes, backups in `succession-backup`, or another program.',
     evidence:
       'The free space beside the largest snapshot and one block of a log: `preAllocSize`, by default 64 MB.',
-    remedy: [
-      'Free space. Remove old snapshots and logs only with `zkCleanup.sh -n 3`, which keeps the three newest snapshots and their logs.',
-    ],
+    remedy: [`Enlarge the disk, or free space. If it has backups, ${backupsAdvice}.`, `${purgeAdvice}.`],
   },
   'peer-unreachable': {
     meaning:
@@ -82,7 +81,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence: 'The listening sockets of the servers, or their TLS handshakes.',
     remedy: [
       'Run `succession apply --restart --allow-outage`. It stops all servers, and starts them again. Writes pause meanwhile.',
-      'On Kubernetes, delete all pods at once.',
+      `On Kubernetes, give all members new pods at once. ${podDeletionAdvice('run the printed command')}.`,
     ],
   },
   'no-handshake': {
@@ -271,13 +270,16 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'Less than a tenth of the disk is free. This is not reported while at least 5 GB are free and 20 more snapshots fit.',
     cause: 'Old snapshots and logs, or another program.',
     evidence: 'The free and the total space.',
-    remedy: ['Free space, or enlarge the disk.'],
+    remedy: ['Enlarge the disk, or free space as for `disk-full`.'],
   },
   'no-autopurge': {
     meaning: 'Snapshots and logs pile up until the disk is full.',
     cause: 'ZooKeeper deletes none by default.',
     evidence: 'No `autopurge.purgeInterval`, and 20 snapshots or more.',
-    remedy: ['Run `succession apply --restart --set autopurge.purgeInterval=1`.'],
+    remedy: [
+      'The old files are the history that `succession recover --before` needs. `succession backup FILE` saves them.',
+      'Run `succession apply --restart --set autopurge.purgeInterval=1`.',
+    ],
   },
   'data-in-tmp': {
     meaning:
@@ -465,7 +467,9 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'On Kubernetes: a claim of the StatefulSet belongs to no present pod. If the ensemble grows, a new member starts with those old data.',
     cause: 'The ensemble was larger once.',
     evidence: 'The names of the claims in the namespace.',
-    remedy: ['If you do not need its data, delete the claim. Succession never does that.'],
+    remedy: [
+      `Before the ensemble grows, ${setAsideAdvice('claims', 'such claims')}. Succession deletes no claim.`,
+    ],
   },
   'not-read': {
     meaning:

@@ -1,6 +1,7 @@
 // Explains each failure of the engine itself: the cluster, the journal or the lock is not as the run needs
 // it. docs/reference/failures.md is generated from these entries.
 
+import { setAsideAdvice } from '../../model/data-advice.js';
 import { emptyQuorumWarning, emptyServersGuide } from '../../model/empty-servers.js';
 import type { FailureEntry, RunFailureCode } from '../contract/failure.js';
 
@@ -49,8 +50,8 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     remedy: [
       'Check the name. If the host belongs to another ensemble, leave it as it is.',
       'If a stamp names a run of this cluster, resume that run or roll it back.',
-      'Plain ZooKeeper, after a rollback or if no ensemble and no client needs the data: empty the data directory and try again.',
-      'DC/OS, if no cluster needs the host: run the printed command there and try again. It stops DC/OS and deletes the listed paths. A host that works in a cluster gets no such command.',
+      `Plain ZooKeeper, after a rollback or if no ensemble and no client needs the data: ${setAsideAdvice('data-folders', 'that host')}. Then try again.`,
+      'DC/OS, if no cluster needs the host: run the printed command there and try again. It stops DC/OS, keeps a copy of its data, and deletes the listed paths. A host that works in a cluster gets no such command.',
     ],
   },
   'member-down': {
@@ -131,14 +132,15 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   },
   diverged: {
     meaning:
-      'The digest mismatches of a server grow with each write: its data differ from those of the leader.',
+      'The digest mismatches of a server grow with each write: its data differ from those of the leader. If that holds for all followers, the leader is probably the one that is wrong, and the failure names it.',
     cause:
-      'It has writes that were never committed, or its disk is faulty. The stage can’t rebuild it: several servers differ, or no order of the remaining steps is proved with a rebuild.',
+      'It has writes that were never committed, or its disk is faulty. The stage can’t rebuild it: it leads, several servers differ, or no order of the remaining steps is proved with a rebuild.',
     responsible: 'cluster',
     evidence: 'Two readings of the counter, on the server and on the leader.',
     remedy: [
-      'End the run first, because it holds the lock: `succession rollback RUN`, or `succession runs --abandon RUN`.',
-      'Give each such server a new copy of the data, one at a time: `succession apply --rebuild HOST`.',
+      'Read the znodes that matter to you on each member, and decide which data are right.',
+      'End the run, because it holds the lock: `succession runs --abandon RUN`. If it has begun to change the server list, stop the wrong server instead, and run `succession rollback RUN --down HOST`.',
+      'Give each wrong server the data of the others, also if it leads: `succession apply --rebuild HOST`. That keeps a disk that differs.',
       'Apply the change again.',
     ],
   },
@@ -249,7 +251,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     evidence: 'The members, the number of writes that each lacks, and examples.',
     remedy: [
       'Keep every disk, also those of removed members.',
-      'Compare the members before you wipe anything.',
+      'Compare the members with `succession status --deep`.',
       'Report it, with the files that `succession help report-a-bug` lists.',
     ],
   },

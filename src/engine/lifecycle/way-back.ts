@@ -1,5 +1,6 @@
 // `rollback` of a run that has finished: only a new plan leads back.
 
+import { setAsideAdvice } from '../../model/data-advice.js';
 import { missingFrom } from '../../model/change.js';
 import { describeEnsemble, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
@@ -17,7 +18,7 @@ export function wayBack(state: RunState): Failure {
   // The former members of a recovery are lost, and must never return.
   const isRecovery = recoveryOf(plan) !== null;
   const returning = isRecovery ? [] : missingFrom(plan.to, plan.from);
-  const { clearHost } = traitsOf(plan.platform);
+  const { dataStorage } = traitsOf(plan.platform);
   const isUpgrade = upgradesIn(plan.stages).length > 0;
   const restore: OfferedCommand = offer(
     { kind: 'restore-backup', run },
@@ -33,10 +34,10 @@ export function wayBack(state: RunState): Failure {
     next: [
       ...(returning.length === 0
         ? []
-        : [`before a former member returns, ${clearHost} ${formatList(returning)}`]),
+        : [`before a former member returns: ${setAsideAdvice(dataStorage, formatList(returning))}`]),
       ...movesIn(plan.stages).map(
         ({ member, from }) =>
-          `to return ${member}, ${clearHost} ${from.fixedAddress ?? 'its former machine'}, and move it there with --move`,
+          `to return ${member}: ${setAsideAdvice(dataStorage, from.fixedAddress ?? 'its former machine')}. Then move it there with --move`,
       ),
       ...(isUpgrade ? ['no plan leads to an older version of ZooKeeper'] : []),
     ],

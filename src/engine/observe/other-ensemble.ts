@@ -3,6 +3,7 @@
 // The usual cause is a typing error. So the advice must never be simply to stop that server or to delete its
 // data: that would damage another ensemble.
 
+import { setAsideAdvice } from '../../model/data-advice.js';
 import { addressesIn, type Ensemble, idOf } from '../../model/ensemble.js';
 import { conditionOf } from '../../model/member-condition.js';
 import type { ServiceObservation } from '../../model/server-report.js';
@@ -31,7 +32,7 @@ export function otherUse(
   if (condition.kind === 'serves' && condition.mode === 'standalone')
     return {
       seen: 'serves as a standalone server',
-      remedy: `${checkName}. Only if no client uses that server, as after the installation of a package: stop it, and move its data away`,
+      remedy: `${checkName}. Only if no client uses that server, as after the installation of a package: stop it. Then, ${setAsideAdvice('data-folders', 'that host')}`,
     };
   const list = service?.ensemble ?? host?.ensemble ?? [];
   const isOurs = list.some(({ address }) => idOf(ours, address) !== undefined);

@@ -1,5 +1,6 @@
 // Checks that the live cluster is the one that the plan was made for, before the run begins.
 
+import { setAsideAdvice } from '../../model/data-advice.js';
 import {
   type Address,
   addressesIn,
@@ -13,6 +14,7 @@ import { acceptsConnections } from '../../model/member-condition.js';
 import { serverReports } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
+import { traitsOf } from '../../planner/platform-traits.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
 import {
@@ -198,7 +200,7 @@ export function checkSnapshot(plan: Plan, snapshot: ClusterSnapshot): Failure | 
     unfitMethod(plan, snapshot) ??
     listUnknown(plan.from, snapshot) ??
     notAtStart({ plan, stage, family }, snapshot) ??
-    firstOfAdded((address) => uncleanNewMember(address, snapshot))
+    firstOfAdded((address) => uncleanNewMember(plan, address, snapshot))
   );
 }
 
@@ -345,7 +347,7 @@ export function listUnknown(members: Ensemble, snapshot: ClusterSnapshot): Failu
 }
 
 /** Refuses a new member that can't be observed, that runs a server, or that has data. */
-function uncleanNewMember(address: Address, snapshot: ClusterSnapshot): Failure | null {
+function uncleanNewMember({ platform }: Plan, address: Address, snapshot: ClusterSnapshot): Failure | null {
   const host = snapshot.hosts.get(address);
   // A pod that does not exist yet has no files to read. `examine` refuses it if a claim with its name is left.
   if (host?.kind === 'unknown' && host.obstacle === 'stopped' && host.isHeld) return null;
@@ -366,7 +368,7 @@ function uncleanNewMember(address: Address, snapshot: ClusterSnapshot): Failure 
       snapshot,
       'an empty data directory on every new member',
       [
-        `check the name. Only if no ensemble and no client needs them: remove the data and the earlier installation on ${address}`,
+        `check the name. Only if no ensemble and no client needs its data: ${setAsideAdvice(traitsOf(platform).dataStorage, address)}`,
       ],
     ),
     code: 'leftover-data',

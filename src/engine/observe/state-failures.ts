@@ -51,7 +51,7 @@ export function unexpectedServer(host: HostObservation, ours: Ensemble, snapshot
       ],
       expected: 'no ZooKeeper on a new member before its install',
       next: [
-        `check the name. Only if no ensemble and no client uses the server on ${host.address}: stop it, and move its data away`,
+        `check the name. Only if no ensemble and no client uses the server on ${host.address}: stop it. \`succession explain leftover-data\` says how to set its data aside`,
       ],
     }
   );

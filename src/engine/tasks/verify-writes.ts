@@ -52,7 +52,9 @@ function lostWritesFailure(message: string, seen: readonly string[]): Failure {
     message,
     seen,
     expected: 'every acknowledged write on every member',
-    next: ['keep all disks, also those of removed members, and compare the members before you wipe anything'],
+    next: [
+      'keep all disks, also those of removed members, and compare the members with `succession status --deep`',
+    ],
   };
 }
 

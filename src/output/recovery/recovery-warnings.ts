@@ -103,7 +103,7 @@ export function neverStartSentences({
     ...(gone.length === 0
       ? []
       : [
-          `Never start ZooKeeper on ${formatList(gone)} again. ${danger} Erase the data of a lost host before it returns to the network.`,
+          `Never start ZooKeeper on ${formatList(gone)} again. ${danger} Before a lost host returns to the network, disable its service. Keep its disk, which can have writes that the recovery lacks.`,
         ]),
     ...(leftOut.length === 0
       ? []

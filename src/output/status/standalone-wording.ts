@@ -1,6 +1,7 @@
 // The next step for a standalone server that someone has begun to turn into an ensemble by hand.
 
 import { rebuildOf, spell } from '../../engine/contract/next-command.js';
+import { setAsideAdvice } from '../../model/data-advice.js';
 import { formatList } from '../../model/wording.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { MemberStatus } from './status-schema.js';
@@ -25,7 +26,7 @@ export function halfGrownLines(platform: string, members: readonly ListedMember[
   const running = others.filter((other) => other.running !== false).map((other) => other.address);
   const steps = [
     ...(running.length === 0 ? [] : [`Stop ZooKeeper on ${formatList(running)}.`]),
-    `On ${names}, move the folder version-2 out of dataDir and dataLogDir, if there is one. What clients have written there will not be in the ensemble.`,
+    `Set their data aside, if they have any: ${setAsideAdvice('data-folders', names)}. What clients have written there will not be in the ensemble.`,
     `Remove all server.N lines from the configuration file of ${address}. The server needs no restart for that.`,
     `Leave only ${address} under \`ensemble\` in the cluster file.`,
     `Run: ${spell({ kind: 'exchange', leaving: [], joining: others.map((other) => other.address) })}`,

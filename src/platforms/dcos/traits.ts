@@ -129,5 +129,5 @@ export const dcosTraits: PlatformTraits = {
     remedy:
       'If the new machine can use the old address, rebuild the master instead. Server ids and server lists stay the same.',
   },
-  clearHost: 'remove DC/OS and its data from',
+  dataStorage: 'dcos-folders',
 };

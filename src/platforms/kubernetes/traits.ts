@@ -76,5 +76,5 @@ export const kubernetesTraits: PlatformTraits = {
   supervised: null,
   usualTasks: null,
   newAddresses: null,
-  clearHost: 'delete the claims of',
+  dataStorage: 'claims',
 };

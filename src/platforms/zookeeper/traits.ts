@@ -43,5 +43,5 @@ export const zookeeperTraits: PlatformTraits = {
   supervised: null,
   usualTasks: null,
   newAddresses: null,
-  clearHost: 'clear the data directory on',
+  dataStorage: 'data-folders',
 };

@@ -1,3 +1,4 @@
+import { setAsideAdvice } from '../../model/data-advice.js';
 import { quote } from '../../remote/quote.js';
 import type { ServerView } from '../host/cluster-spec.js';
 
@@ -23,7 +24,7 @@ export function explainScriptFailure(
   const known = {
     leftovers: [
       `${detail} on ${address} holds the data of an earlier ZooKeeper`,
-      `check the name of the host. Only if no ensemble and no client needs these data: move the content of ${detail} away`,
+      `check the name of the host. Only if no ensemble and no client needs these data: ${setAsideAdvice('data-folders', address)}`,
     ],
     'installed-otherwise': [
       `a server that this step did not install runs on ${address} (process ${detail})`,

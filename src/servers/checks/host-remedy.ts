@@ -2,10 +2,11 @@
 
 import type { Remedy } from '../../engine/contract/member-checks.js';
 import { offer } from '../../engine/contract/next-command.js';
+import { purgeAdvice } from '../../model/data-advice.js';
 import { formatList } from '../../model/wording.js';
 import { quote } from '../../remote/quote.js';
 import type { RemedyKind } from '../member/remedy-kind.js';
-import { cleanupRemedy, spaceRemedy } from '../host/free-space.js';
+import { spaceRemedy } from '../host/free-space.js';
 import { largeTransactionRemedy } from './data/large-transactions.js';
 import { type CheckedMember, restartRemedy } from '../member/read-server.js';
 import { openPeerPorts } from '../host/blocked-ports.js';
@@ -18,7 +19,7 @@ export function hostRemedy(remedyKind: RemedyKind, member: CheckedMember): Remed
       return `run sudo chown -R ${remedyKind.account} ${folders} && sudo chmod -R u+rwX ${folders}, and check that the disk is not mounted read-only`;
     }
     case 'free-space':
-      return `${spaceRemedy(remedyKind.folder, host.backups)}. ${cleanupRemedy}`;
+      return `${spaceRemedy(remedyKind.folder, host.backups)}. ${purgeAdvice}`;
     case 'open-ports':
       return `${openPeerPorts(remedyKind.ports)}, and check that the names lead to the right hosts`;
     case 'restore-store':

@@ -1,5 +1,6 @@
 // How much free space a server needs. The checks of members and new hosts, the backup and the recovery all ask here.
 
+import { backupsAdvice } from '../../model/data-advice.js';
 import { bytesWords, formatList } from '../../model/wording.js';
 import { shellFile, type ShellPart } from '../../remote/shell-file.js';
 
@@ -48,12 +49,6 @@ export function formatLackOfSpace({ folder, freeBytes, bytes }: SpaceUse, needs:
 /** `backups`: the folders in which Succession keeps backups on that host. The caller adds what can go from `version-2`. */
 export function spaceRemedy(folder: string, backups: readonly string[]): string {
   const ours =
-    backups.length === 0
-      ? ''
-      : `, for example by deleting backups of earlier runs in ${formatList([...new Set(backups)])}. A disk that a recovery has kept there can have writes that no server has`;
+    backups.length === 0 ? '' : `. It has backups in ${formatList([...new Set(backups)])}: ${backupsAdvice}`;
   return `free space on the disk of ${folder}${ours}`;
 }
-
-/** A start also needs the last log that begins before the newest snapshot, so no advice lets a person choose the files. */
-export const cleanupRemedy =
-  "Remove old snapshots and logs only with ZooKeeper's script bin/zkCleanup.sh -n 3";

@@ -74,7 +74,7 @@ describe.runIf(whyNoHosts() === null)('on real hosts', () => {
       'zk2: its ZooKeeper server is stopped, and no data were found. Do not start it',
     );
     expect(flat(byHand.out)).toContain('succession apply --add zk2 --add zk3');
-    expect(flat(byHand.out)).toContain('On zk2 and zk3, move the folder version-2');
+    expect(flat(byHand.out)).toContain('on zk2 and zk3, while no server runs there, rename version-2');
 
     await hosts.on('zk1', `sed -i '/^server/d' ${properties}; rm /var/lib/zookeeper/myid`);
     const found = await init('zk1', 'alone');

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
 import { sweep } from '../../support/all-cases.js';
-import { expectStatus, installRelease, labOfFile } from '../../support/kubernetes-release.js';
+import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 
 const lacking = whyNoKubernetes();
 
@@ -56,6 +56,26 @@ describe.skipIf(lacking !== null)(`a deleted claim${lacking === null ? '' : ` ($
 
     expect(await zk.uids()).not.toEqual(uids);
     expect(await zk.count('/kept', ['zk-0'])).toEqual([50]);
+  });
+
+  test('keeps its volume and its files after the commands of the manual', async () => {
+    const zk = await install('aside');
+    const field = (kind: string, name: string, path: string): Promise<string> =>
+      zk.kubectl('get', kind, name, '--ignore-not-found', '-o', `jsonpath={${path}}`);
+    const volume = await field('pvc', 'data-zk-0', '.spec.volumeName');
+    await zk.kubectl('patch', 'pv', volume, '-p', '{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}');
+    const page = readFileSync(new URL('../../../docs/how-to/kubernetes.md', import.meta.url), 'utf8');
+    const commands = /^claim=data-zk-3\n([^`]*)/m.exec(page)?.[1] ?? 'false';
+    const inNamespace = 'kubectl() { command kubectl -n aside "$@"; }';
+    await lab().admin(['sh', '-c', `${inNamespace}; claim=data-zk-0; ${commands}`]);
+    await zk.kubectl('delete', 'pod', 'zk-0');
+
+    await expect.poll(() => zk.modes(['zk-0']), soon).toEqual(['standalone']);
+    expect(await field('pvc', 'data-zk-0', '.spec.volumeName')).not.toBe(volume);
+    expect(await field('pv', volume, '.status.phase')).toBe('Released');
+    expect(await field('pv', volume, '.spec.persistentVolumeReclaimPolicy')).toBe('Retain');
+    const files = await lab().admin(['find', await field('pv', volume, '.spec.local.path'), '-type', 'f']);
+    expect(files).toContain('version-2/log.');
   });
 
   test('is lost, and the copy of the manual brings its data back', sweep, async () => {

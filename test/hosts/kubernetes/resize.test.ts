@@ -191,7 +191,7 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
 
       const args = await resize(zk, end);
       if (from === 5 && end === 5) {
-        expect(expectStatus(await zk.run(...args), 5)).toContain('delete pvc data-zk-4');
+        expect(expectStatus(await zk.run(...args), 5)).toContain('the volumes of data-zk-4 aside');
         await zk.kubectl('delete', 'pvc', 'data-zk-4');
       }
       const said = expectStatus(await zk.run(...args), 0);
@@ -231,7 +231,7 @@ describe.skipIf(lacking !== null)(`the size changes${lacking === null ? '' : ` (
       expect(requests).toEqual(['4 of 5', '4 of 3', '3 of 3']);
       expect(await verdict()).toMatchObject({ lost: noLoss(3) });
       await expectSize(zk, 3);
-      expect(expectStatus(await zk.run(...args), 5)).toContain('delete pvc data-zk-3');
+      expect(expectStatus(await zk.run(...args), 5)).toContain('the volumes of data-zk-3 aside');
     },
   );
 });

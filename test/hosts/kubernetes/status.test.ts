@@ -49,6 +49,12 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     expect(expectStatus(await zk.run('apply', '--restart', '--yes'), 5)).toContain('no-claim');
     expect(expectStatus(await zk.run('apply', '--rebuild', 'zk-0', '--yes'), 5)).toContain('no-claim');
     expect(expectStatus(await zk.run('recover', '--dry-run'), 5)).toContain('no-claim');
+
+    const uid = await zk.kubectl('create', 'configmap', 'owner', '-o', 'jsonpath={.metadata.uid}');
+    const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid, controller: true }];
+    await zk.kubectl('patch', 'statefulset', 'zk', '-p', JSON.stringify({ metadata: { ownerReferences } }));
+    const codes = (await zk.findings()).map(({ code }) => code);
+    expect(codes).toEqual(expect.arrayContaining(['operator-owned', 'no-claim']));
   });
 
   test('in a container without a shell, the ports still tell the roles', sweep, async () => {

@@ -8,7 +8,7 @@ import type { Transport } from '../../../src/remote/transport.js';
 
 /** Programs of this machine that the host has, too. */
 const common =
-  'awk base64 basename bash cat chmod curl cut date dirname env find getopt grep head id ln ls mkdir mktemp mv readlink rm ' +
+  'awk base64 basename bash cat chmod cp curl cut date dirname env find getopt grep head id ln ls mkdir mktemp mv readlink rm ' +
   'sed sh sleep sort stat sync tail tar timeout touch tr tput xargs xz';
 
 /** Programs that answer as on a host that DC/OS accepts. */

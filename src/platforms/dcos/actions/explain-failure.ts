@@ -1,3 +1,4 @@
+import { setAsideAdvice } from '../../../model/data-advice.js';
 import { ownProperty } from '../../../model/own-property.js';
 
 /** The meaning of a failure code of the scripts in shell/actions/. `detail`: what the script found. */
@@ -33,7 +34,7 @@ export function explainFailure(
     ],
     leftovers: [
       `${host} has files of an earlier DC/OS: ${detail}`,
-      `check the address, or use a fresh host. Only if ${host} belongs to no cluster: save the data that you need, stop its dcos-* units, and delete these paths`,
+      `check the address, or use a fresh host. Only if ${host} belongs to no cluster: ${setAsideAdvice('dcos-folders', host)}`,
     ],
     wipe: [
       `the wipe of ${host} is incomplete: ${detail}; nothing was installed`,

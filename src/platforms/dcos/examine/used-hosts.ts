@@ -1,10 +1,12 @@
 // Finds an earlier DC/OS on the hosts that a plan makes masters, and says how to remove it.
 
+import { dirname } from 'node:path/posix';
 import * as z from 'zod';
 import { parseServersSpec } from '../../../clients/exhibitor.js';
 import { checked, type CheckResult } from '../../../engine/contract/host-check.js';
 import { hostFault } from '../../../engine/contract/host-problem.js';
 import { type NewHostFinding, type UsedHost, usedHostRemedy } from '../../../engine/contract/used-host.js';
+import { dcosAsideFolder } from '../../../model/data-advice.js';
 import { type Address, addressesIn, type Ensemble, idOf, quorumOf } from '../../../model/ensemble.js';
 import { quote } from '../../../remote/quote.js';
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
@@ -148,6 +150,16 @@ async function useAsOurMaster(hosts: HostClient, host: HostFiles, ours: Ensemble
   return { kind: 'in-use', address, seen, remedy: checkAddress };
 }
 
+/** All other paths have state of the former cluster: of ZooKeeper, Mesos, CockroachDB and etcd. */
+const isOfInstaller = /^\/(?:opt\/mesosphere|etc\/mesosphere|etc\/systemd)(?:\/|$)/;
+
+/** A copy, because a rename would take along the disks that are mounted below a path. Each attempt gets a new folder. */
+function copyAside(paths: readonly string[]): string {
+  const folder = `mkdir -p ${dirname(dcosAsideFolder)} && aside=$(mktemp -d ${dcosAsideFolder}.XXXXXX)`;
+  // In another working directory, `cp -a --parents` of coreutils 9.1 fails for an absolute path.
+  return `${folder} && cd / && ${quote('cp', '-a', '--parents', ...paths)} "$aside" && sync`;
+}
+
 function removable(host: HostFiles, configured: readonly string[]): UsedHost {
   const { address, paths, units } = host;
   const resolvConf = host.needsResolvers ? resolvConfFor(host, configured) : [];
@@ -156,9 +168,11 @@ function removable(host: HostFiles, configured: readonly string[]): UsedHost {
     units.length > 0 && `runs units of an earlier DC/OS: ${units.join(', ')}`,
     host.needsResolvers && 'has name servers in /etc/resolv.conf that only a running DC/OS provides',
   ]);
-  // `rm` fails at a mount point although it has emptied it, so only a failed stop ends the command.
+  const data = paths.filter((path) => !isOfInstaller.test(path));
+  // `rm` fails at a mount point although it has emptied it, so only a failed stop or copy ends the command.
   const steps = compact([
     units.length > 0 && `${quote('systemctl', 'stop', ...units)} || exit`,
+    data.length > 0 && `${copyAside(data)} || exit`,
     paths.length > 0 && quote('rm', '-rf', ...paths),
     ...resolvConf.map(
       (line, index) => `${quote('echo', ...line.split(/\s+/))} ${index === 0 ? '>' : '>>'}/etc/resolv.conf`,

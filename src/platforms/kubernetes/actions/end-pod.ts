@@ -2,6 +2,7 @@
 
 import * as z from 'zod';
 import { hostFault, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { podDeletionAdvice } from '../../../model/data-advice.js';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import {
@@ -95,7 +96,7 @@ export function evictionRemedy(place: SetPlace, pod: Pod, failure: ApiFailure, v
   if (wait !== null) return wait;
   return isReady(pod)
     ? `find out why the disruption budget allows none: ${kubectlLine(place, 'get', 'pdb,pods')}`
-    : `it is not Ready. If its data are damaged, use --rebuild ${pod.metadata.name}. Otherwise delete it without the budget: ${kubectlLine(place, 'delete', 'pod', pod.metadata.name)}`;
+    : `it is not Ready. If its data are damaged, use --rebuild ${pod.metadata.name}. Otherwise give it a new pod without the budget. ${podDeletionAdvice(kubectlLine(place, 'delete', 'pod', pod.metadata.name))}`;
 }
 
 /** Null if the StatefulSet would create this pod again at once. */

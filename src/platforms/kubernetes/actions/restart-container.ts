@@ -1,5 +1,6 @@
 // The step of `--keep-pods`: ends the server, and waits until Kubernetes has started its container again.
 
+import { podDeletionAdvice } from '../../../model/data-advice.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
@@ -38,7 +39,7 @@ export async function restartContainer(
 function awaitNextContainer(work: PodContext, before: Pod): Promise<Unfinished | null> {
   const { hosts, address, context, api } = work;
   const { container } = hosts.found;
-  const remedy = `if its server does not run, give it a new pod, and resume the run: ${kubectlLine(api.place, 'delete', 'pod', address)}`;
+  const remedy = `if its server does not run, give it a new pod, and resume the run. ${podDeletionAdvice(kubectlLine(api.place, 'delete', 'pod', address))}`;
   const endsByMs = performance.now() + endLimitMs;
   const look = async (): Promise<string | Unfinished | null> => {
     const answer = await hosts.view(context.signal, 0);

@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
+import { setAsideAdvice } from '../../../model/data-advice.js';
 import { missingFrom } from '../../../model/change.js';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
@@ -10,14 +11,7 @@ import { keepsPods } from '../../../planner/work/stage-work.js';
 import { evictPod, evictionRemedy, orderedReadyFault } from '../actions/end-pod.js';
 import { secondPodFault, secondPodName } from '../actions/second-pod.js';
 import { proveReturn } from '../admission/prove-return.js';
-import {
-  type ApiReach,
-  askApi,
-  kubectlLine,
-  type ApiFailure,
-  dryRunWords,
-  requestRemedy,
-} from '../api/kubectl.js';
+import { type ApiReach, askApi, type ApiFailure, dryRunWords, requestRemedy } from '../api/kubectl.js';
 import { podsNamedIn, type SetView, wantedPods, claimsRemedy } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, isReady, isReleasable, podState } from '../observe/pod-state.js';
@@ -101,7 +95,7 @@ async function checkResize(
     hostFault(
       formatList(added),
       `a new member would start with the old data of ${formatList(claims.value)}, and could win an election with them`,
-      `if you do not need these data: ${kubectlLine(cluster.kubernetes, 'delete', 'pvc', ...claims.value)}`,
+      setAsideAdvice('claims', formatList(claims.value)),
     ),
   ];
 }

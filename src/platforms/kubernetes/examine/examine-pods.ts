@@ -88,11 +88,16 @@ export async function examinePods(
   const causes = await Promise.all(members.map((address) => whyPodIsDown(hosts, view, address, signal)));
   // A run that changes the size begins with one server list too, unless it ends such a change.
   const { resize, ...unchanged } = hosts;
-  const [obstacle] = [...setObstacles(passingLists.length === 0 ? unchanged : hosts, view), ...otherLists];
+  const [obstacle, ...further] = [
+    ...setObstacles(passingLists.length === 0 ? unchanged : hosts, view),
+    ...otherLists,
+  ];
   const isStatus = plan === undefined && depth !== 'causes' && depth !== 'hosts';
   const ofSet = isStatus
     ? [
         ...(obstacle === undefined ? templateFindings(view) : [obstacle]),
+        // Advice to delete a pod relies on this finding, so no other obstacle may hide it.
+        ...further.filter(({ code }) => code === 'no-claim'),
         ...unreadDisks(hosts, view, services),
         ...weightFindings(membersRead(checked.answers).map(({ observed }) => observed)),
         ...readyWithoutService(view, services),

@@ -20,7 +20,7 @@ test('a claim is left over if the StatefulSet neither has nor wants its pod', as
   }));
   standInProgram('kubectl', `echo '${JSON.stringify({ items })}'`);
   expect(await leftoverClaims(storedSet(), viewOf(), never)).toMatchObject([
-    { code: 'leftover-claim', remedy: expect.stringMatching(/delete pvc data-zk-3$/) as unknown },
+    { code: 'leftover-claim', remedy: expect.stringMatching(/the volumes of data-zk-3 aside/) as unknown },
   ]);
   for (const view of [viewOf(setObject({ replicas: 5 })), viewOf(setObject(), [podObject('zk-3')])])
     expect(await leftoverClaims(storedSet(), view, never)).toEqual([]);

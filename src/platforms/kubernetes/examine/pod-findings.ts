@@ -2,6 +2,7 @@
 
 import { memberFinding, type MemberFinding, unchecked } from '../../../engine/contract/member-checks.js';
 import { offer, rebuildOf, spell } from '../../../engine/contract/next-command.js';
+import { setAsideAdvice } from '../../../model/data-advice.js';
 import type { Address } from '../../../model/ensemble.js';
 import { conditionOf } from '../../../model/member-condition.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
@@ -166,12 +167,5 @@ export async function leftoverClaims(
   const left = answer.value;
   if (left.length === 0) return [];
   const seen = `no pod uses ${formatList(left)}. If the ensemble grows, new members start with those old data`;
-  return [
-    memberFinding(
-      'leftover-claim',
-      null,
-      seen,
-      `if you do not need these data: ${kubectlLine(cluster.kubernetes, 'delete', 'pvc', ...left)}`,
-    ),
-  ];
+  return [memberFinding('leftover-claim', null, seen, setAsideAdvice('claims', formatList(left)))];
 }

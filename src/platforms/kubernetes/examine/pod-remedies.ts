@@ -1,6 +1,7 @@
 // The remedies for a server in a pod. Pure.
 
 import type { Remedy } from '../../../engine/contract/member-checks.js';
+import { podDeletionAdvice } from '../../../model/data-advice.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { RemedyKind, FaultSubject } from '../../../servers/member/remedy-kind.js';
 import type { KnownMessage } from '../../../servers/checks/logs/known-messages.js';
@@ -55,7 +56,7 @@ export function podRemedy(
       return 'give all pods the same template: `succession apply --restart` rolls out the newest one';
     // A run can't stop all pods: a disruption budget forbids that, and a set can start them only in order.
     case 'restart-together':
-      return `if each pod keeps its data in a claim, delete them all at once. Writes pause until the new pods have elected a leader: ${kubectlLine(place, 'delete', 'pod', ...remedyKind.members)}`;
+      return `give all members new pods at once. Writes pause until these have elected a leader. ${podDeletionAdvice(kubectlLine(place, 'delete', 'pod', ...remedyKind.members))}`;
     case 'known-error':
       return remedyKind.message.isHint === true ? readLog : remedyInPod(pod, remedyKind.message);
     case 'restore-file':

@@ -1,6 +1,7 @@
 // Which states of a StatefulSet are safe while a run changes its size. Pure.
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
+import { podDeletionAdvice } from '../../../model/data-advice.js';
 import type { Resize } from '../../../model/change/replicas.js';
 import { addressesIn, type Ensemble, fitsOneQuorum } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
@@ -65,6 +66,6 @@ export function wrongPodFinding(place: SetPlace, resize: Resize, view: SetView):
   if (first === undefined) return null;
   return finding(
     `${formatList(wrong)} started with a server list that the proof does not cover`,
-    `delete ${formatList(wrong)}${wrong.length > 1 ? ', one at a time' : ''}: ${kubectlLine(place, 'delete', 'pod', first)}`,
+    `give ${formatList(wrong)} ${wrong.length > 1 ? 'new pods, one at a time' : 'a new pod'}. ${podDeletionAdvice(kubectlLine(place, 'delete', 'pod', first))}`,
   );
 }

@@ -4,6 +4,7 @@
 import type { Failure } from '../../../engine/contract/failure.js';
 import { notReady } from '../../../engine/contract/host-problem.js';
 import { otherUse } from '../../../engine/observe/other-ensemble.js';
+import { setAsideAdvice } from '../../../model/data-advice.js';
 import { type Address, addressesIn, type Ensemble, idOf } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
 import { serversAfter } from '../../../planner/recovery/recovery-plan.js';
@@ -243,8 +244,7 @@ function usedHosts(members: Ensemble, added: readonly FoundHost[]): RecoveryRefu
       {
         address,
         seen,
-        remedy:
-          'check the name. Only if nothing needs that server: stop it, and move its version-2 folders away',
+        remedy: `check the name. Only if nothing needs that server: ${setAsideAdvice('data-folders', address)}`,
       },
     ];
   });

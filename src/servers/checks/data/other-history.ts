@@ -43,7 +43,7 @@ export type HistoryQueries = Omit<DiskAccess, 'ownerOf'>;
 /** What the operator can do about writes that the leader lacks. */
 function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: OtherData): Remedy {
   if (!ports.canRecover && backup !== null)
-    return `if the served data are right, move such backups out of ${backupsFolder}. Otherwise read \`succession help lost-quorum-on-dcos\``;
+    return `if the served data are right, move such backups one folder up, out of ${backupsFolder}. Otherwise read \`succession help lost-quorum-on-dcos\``;
   if (!ports.canRecover)
     return `do not restart or wipe ${host}, and read \`succession help lost-quorum-on-dcos\`. If the served data are right, let \`apply\` go on with --give-up-disk ${host}`;
   const commands =
@@ -61,7 +61,7 @@ function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: O
       : [
           offer(
             { kind: 'restore-backup', run: backup, host, before },
-            `if the served data are right, move such backups out of ${backupsFolder}. To go back to this one`,
+            `if the served data are right, move such backups one folder up, out of ${backupsFolder}. To go back to this one`,
           ),
         ];
   return { repair: 'other', commands };

@@ -4,8 +4,8 @@
 // reaches `status`, runs and `recover`: a healthy server logs many errors whenever a peer restarts, such as "Connection broken".
 // known-messages.test.ts in test/servers provokes each message of that part on a real server.
 
-import { cleanupRemedy } from '../../host/free-space.js';
 import type { Remedy } from '../../../engine/contract/member-checks.js';
+import { purgeAdvice } from '../../../model/data-advice.js';
 import type { MessageSeverity } from '../../../model/message-severity.js';
 import { quote } from '../../../remote/quote.js';
 import { type CheckedMember, rebuildRemedy } from '../../member/read-server.js';
@@ -146,7 +146,7 @@ export const knownMessages: readonly KnownMessage[] = [
       page: 'succession help checks disk-full',
     },
     subject: 'disk',
-    remedy: ({ paths }) => `free space on the disk of ${paths.log}. ${cleanupRemedy}`,
+    remedy: ({ paths }) => `free space on the disk of ${paths.log}. ${purgeAdvice}`,
   },
   {
     pattern: /Read-only file system/,

@@ -135,7 +135,7 @@ function purging({ address, settings, host }: ConfiguredMember): readonly Member
   const seen = `nothing deletes old data: it has ${host.snapshots} snapshots (${bytesWords(host.allSnapshotBytes)}) and ${host.logs} logs`;
   const commands = [
     {
-      purpose: 'let ZooKeeper delete old files every hour',
+      purpose: 'let ZooKeeper delete old files every hour, and with them the history for `recover --before`',
       command: spell({ kind: 'restart', settings: ['autopurge.purgeInterval=1'] }),
     },
   ];

@@ -121,6 +121,26 @@ test('all paths of a fenced master are listed, and one command empties it', asyn
   expect(operatorFiles.filter((path) => !has(path))).toEqual([]);
 });
 
+test('the command keeps the data of ZooKeeper and Mesos, and deletes nothing if it can’t', async () => {
+  master(formerList);
+  host.put('/var/lib/dcos/mesos/master/replicated_log/LOG', 'registry');
+  const copies = (name: string): readonly string[] =>
+    readdirSync(join(host.folder, 'var/lib/dcos'), { recursive: true, encoding: 'utf8' })
+      .filter((path) => path.endsWith(`/${name}`))
+      .map(
+        (path) => `${path.split(/[./]/)[0]} ${readFileSync(join(host.folder, 'var/lib/dcos', path), 'utf8')}`,
+      );
+  host.program('sync', '[ -e "$0.works" ] || { touch "$0.works"; exit 1; }');
+  expect((await typeRemedy()).status).toBe(1);
+  expect(copies('snapshot.1')).toContain('exhibitor data');
+
+  expect((await typeRemedy()).status).toBe(0);
+  expect(await find()).toEqual([]);
+  expect(new Set([...copies('snapshot.1'), ...copies('LOG')])).toEqual(
+    new Set(['set-aside data', 'set-aside registry']),
+  );
+});
+
 test('paths that the operator has deleted are not listed', async () => {
   host.put('/etc/systemd/system/dcos.target', '');
   expect((await typeRemedy()).seen.match(/(?<= )\/[^ ,]+/g)).toEqual(['/etc/systemd/system/dcos.target']);
