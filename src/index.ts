@@ -17,6 +17,8 @@ export { checkPlan, foldJournal, makePlan, planMarkdown, planText, readJournal }
 export type { Consents, PlanRequest, RunState } from './compat/library.js';
 
 export { apply, type ApplyOptions, type ApplyOutcome } from './operations/apply.js';
+export { listBackups, type ListBackupsOptions, type ListBackupsOutcome } from './operations/list-backups.js';
+export type { BackupList, ListedBackup } from './output/recovery/backup-list.js';
 export { backup, type BackupOptions, type BackupOutcome } from './operations/backup.js';
 export { plan, type PlanOptions, type PlanOutcome } from './operations/plan.js';
 export { recover, type RecoverOptions, type RecoverOutcome } from './operations/recover.js';

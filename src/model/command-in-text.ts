@@ -1,7 +1,7 @@
 // Finds the commands of Succession in texts for people, such as "First start it: succession apply --restart zk1."
 
 const names =
-  'apply|approve|agents|audit|backup|completion|explain|help|init|lab|plan|rehearse|resume|rollback|recover|runs|show|status|verify|watch';
+  'apply|approve|agents|audit|backups|backup|completion|explain|help|init|lab|plan|rehearse|resume|rollback|recover|runs|show|status|verify|watch';
 
 /** A word of a shell. The punctuation at its end belongs to the sentence. */
 const word = /(?:'[^'\n]*'|\\'|[\w@%+=/]|[.,:-](?=[\w@%+=/.-]))+/.source;

@@ -19,7 +19,6 @@ import { badInput, type Failed, notAsExpected, ProblemError } from './problem.js
 import { didYouMean } from './suggestions.js';
 import { clusterFileOfRun } from './trusted-files.js';
 import { machinesNow } from '../engine/journal/moves.js';
-import { removalCommand } from '../engine/contract/kept-disk.js';
 
 /** The lock of a simulation ended with its process. */
 const noLock: AbandonPorts['lock'] = {
@@ -119,7 +118,7 @@ function discardLines({ address, outcome, kept }: DiscardedSeed, clusterFile: st
   return [
     `The copy of the data on ${address} is kept, because it can have writes that the ensemble lacks: ${kept.reason}.`,
     `  To give it to all servers: ${spell(restore, clusterFile)}`,
-    `  To free its space: ${removalCommand(kept)}`,
+    `  To free its space: ${spell({ kind: 'delete-backup', name: kept.name, host: address }, clusterFile)}`,
   ];
 }
 

@@ -96,9 +96,14 @@ export const decisions: readonly Decision[] = [
     floor: 93,
     code: {
       [`${backup}/earlier-backups.ts`]: 'all',
+      'servers/storage/copies/compare-copy.ts': 'all',
       [`${backup}/backup-files.ts`]: ['filesToKeep', 'roomFor'],
     },
-    tests: [`${backup}/earlier-backups.test.ts`, `${backup}/backup-files.test.ts`],
+    tests: [
+      `${backup}/earlier-backups.test.ts`,
+      `${backup}/backup-files.test.ts`,
+      'servers/storage/copies/compare-copy.test.ts',
+    ],
   },
   {
     name: 'source',

@@ -132,10 +132,22 @@ export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = 
     ...noticedBy(`${backup}/earlier-backups.test.ts`, {
       [`${backup}/earlier-backups.ts`]: [["=== 'contained'", "!== 'unread'"]],
     }),
+    ...noticedBy('servers/storage/copies/host-copies.test.ts', {
+      'servers/storage/copies/shell/delete-copy.sh': [
+        ['in_each_root refuse_used'],
+        ["fail 'a recovery has begun or ended on this host'"],
+      ],
+    }),
+    ...noticedBy('operations/delete-backup.test.ts', {
+      'operations/delete-backup.ts': [
+        ['if (needing !== undefined)', 'if (false)'],
+        ['[...losses, ...catalogue.doubts]', 'losses'],
+      ],
+    }),
     ...noticedBy(`${backup}/backup-task.test.ts`, {
       [`${backup}/backup-task.ts`]: [
         ['contained.includes(name))', 'true)'],
-        ['remaining = contained.filter', 'remaining = names.filter'],
+        ['remaining = contained.filter', 'remaining = copies.map(({ name }) => name).filter'],
         ['remaining.slice(0, -1)', 'remaining'],
         ['if (backups.length > 0)', 'if (true)'],
       ],

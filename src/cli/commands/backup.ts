@@ -10,6 +10,7 @@ import { clusterOption } from '../options/file-options.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
 import type { Program } from '../terminal/terminal.js';
+import { untilSignal } from '../terminal/until-signal.js';
 
 export function backupCommand(program: Program): Command {
   return new EnvironmentCommand('backup')
@@ -44,17 +45,4 @@ function standardOutput(): Writable {
   return process.stdout instanceof Socket
     ? process.stdout
     : createWriteStream('', { fd: 1, autoClose: false });
-}
-
-/** A signal does not end the process, so that `work` can remove its unfinished file. */
-async function untilSignal<Result>(work: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
-  const controller = new AbortController();
-  const abort = (): void => controller.abort();
-  const names = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  for (const name of names) process.on(name, abort);
-  try {
-    return await work(controller.signal);
-  } finally {
-    for (const name of names) process.off(name, abort);
-  }
 }

@@ -18,7 +18,7 @@ function ignore(): void {
 }
 
 function idle(command: Command): void {
-  if (command.commands.length === 0) command.action(ignore);
+  if (command.commands.length === 0 || command.name() === 'backups') command.action(ignore);
   for (const child of command.commands) idle(child);
 }
 

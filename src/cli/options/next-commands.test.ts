@@ -32,6 +32,8 @@ const examples: { readonly [Kind in NextCommand['kind']]: NextCommand & { readon
   'try-recovery': { kind: 'try-recovery', lost },
   'recover-from-disk': { kind: 'recover-from-disk', host: 'zk1' },
   backup: { kind: 'backup' },
+  backups: { kind: 'backups' },
+  'delete-backup': { kind: 'delete-backup', name: run, host: 'zk1' },
   'restore-archive': { kind: 'restore-archive' },
   'restore-backup': { kind: 'restore-backup', run },
 };
@@ -40,7 +42,8 @@ test.each(Object.values(examples))('$kind is accepted with --home and a cluster 
   const [, ...words] = callable(spell(next, 'zk.yaml'), { home: './home' }).split(' ');
   const program = await buildProgram(processTerminal(), () => undefined, words);
   const homes: unknown[] = [];
-  for (const command of program.commands) command.action(() => void homes.push(program.opts()['home']));
+  for (const command of program.commands.flatMap((one) => [one, ...one.commands]))
+    command.action(() => void homes.push(program.opts()['home']));
   await program.parseAsync(words, { from: 'user' });
   expect(homes).toEqual(['./home']);
 });

@@ -8,6 +8,7 @@ import { journalRecordSchema } from '../../engine/journal/events.js';
 import { liveReadingSchema } from '../../engine/journal/live-state.js';
 import { notificationSchema } from '../../engine/journal/notification.js';
 import { replaySchema } from '../../output/plan/replay-document.js';
+import { backupListSchema } from '../../output/recovery/backup-list.js';
 import { savedBackupSchema } from '../../output/recovery/backup-document.js';
 import { reportSchema } from '../../output/report/report.js';
 import { agentsReportSchema } from '../../output/status/agents.js';
@@ -31,6 +32,7 @@ const documentSchemas: Readonly<Record<string, z.ZodType>> = {
   replay: replaySchema,
   audit: auditSchema,
   backup: savedBackupSchema,
+  backups: backupListSchema,
   agents: agentsReportSchema,
   runs: runsSchema,
   notification: notificationSchema,

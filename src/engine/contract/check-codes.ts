@@ -70,6 +70,7 @@ export const effectOfCode = {
   'bad-release': 'advice',
   'certificate-ends': 'advice',
   'disk-low': 'advice',
+  'large-backups': 'advice',
   'no-autopurge': 'advice',
   'data-in-tmp': 'advice',
   'unnamed-volume': 'advice',

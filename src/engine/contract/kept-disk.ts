@@ -2,9 +2,8 @@
 
 import * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
-import { shellWord } from '../../model/shell-word.js';
 import { runNameSchema, zxidSchema } from '../../planner/recovery/recovery.js';
-import { type Backup, backupSchema } from './task-data.js';
+import { backupSchema } from './task-data.js';
 
 export const keptDiskSchema = z.object({
   ...backupSchema.shape,
@@ -39,15 +38,6 @@ export interface RunDisks extends DiskRules {
   readonly served: readonly Address[];
   /** Resolves when the journal has the record. */
   readonly record: (kept: KeptDisk) => Promise<void>;
-}
-
-/** The command that frees the space of a backup or a kept disk. `machine`: where the operator types it. */
-export function removalCommand(
-  { host, folder, logFolder, commandPrefix }: Omit<Backup, 'bytes'>,
-  machine: string = host,
-): string {
-  const removal = `rm -r ${[folder, logFolder ?? []].flat().map(shellWord).join(' ')}`;
-  return commandPrefix === undefined ? `${removal}  # on ${machine}` : `${commandPrefix} ${removal}`;
 }
 
 /** How the operator lets a run go on although this disk has another history. */

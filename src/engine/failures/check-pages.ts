@@ -272,6 +272,14 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence: 'The free and the total space.',
     remedy: ['Enlarge the disk, or free space as for `disk-full`.'],
   },
+  'large-backups': {
+    meaning: 'Backups and kept disks take more than a quarter of the disk, or more than is still free.',
+    cause: 'Each recovery keeps the disks of all members, and no run deletes a kept disk.',
+    evidence: 'The space that their deletion would free.',
+    remedy: [
+      '`succession backups` lists them. `succession backups delete NAME` compares one with the ensemble, and asks before it deletes.',
+    ],
+  },
   'no-autopurge': {
     meaning: 'Snapshots and logs pile up until the disk is full.',
     cause: 'ZooKeeper deletes none by default.',

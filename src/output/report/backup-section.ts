@@ -5,9 +5,11 @@ import type { Backup } from '../../engine/contract/task-data.js';
 import { formatList } from '../../model/wording.js';
 import { paragraph, type Section, section, verbatim, type Block } from '../text/document.js';
 import type { RunReport } from './report.js';
-import { removalCommand } from '../../engine/contract/kept-disk.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { missingFrom } from '../../model/change.js';
+
+const freeingWords =
+  'When you no longer need them, free their space (the command compares them, and asks first):';
 
 export function backupSection(report: RunReport): readonly Section[] {
   // The servers of a rehearsal are deleted with their backups.
@@ -77,8 +79,8 @@ function keptByRecoverySection(
         spell({ kind: 'restore-backup', ...source, run: source.run ?? run }, clusterFile),
       ),
     ),
-    paragraph('When you no longer need them, free their space:'),
-    verbatim(backups.map((backup) => removalCommand(backup))),
+    paragraph(freeingWords),
+    verbatim([spell({ kind: 'delete-backup', name: run }, clusterFile)]),
   );
 }
 
@@ -103,7 +105,7 @@ function keptByStepsSection({ keptDisks = [], clusterFile, platform }: RunReport
           ...(lostQuorum === undefined ? [] : [paragraph(`${lostQuorum.needs}.`)]),
         ]
       : []),
-    paragraph('When you no longer need them, free their space:'),
-    verbatim(keptDisks.map((kept) => removalCommand(kept))),
+    paragraph(freeingWords),
+    verbatim(keptDisks.map(({ name, host }) => spell({ kind: 'delete-backup', name, host }, clusterFile))),
   );
 }

@@ -36,6 +36,20 @@ export interface PlannedHost {
   readonly isMove?: true;
 }
 
+export interface WantedDisks {
+  readonly hosts: readonly Address[];
+  /** `delete`: a copy on them is deleted. */
+  readonly use: 'read' | 'delete';
+  readonly signal: AbortSignal;
+  readonly say: (text: string) => void;
+}
+
+export interface OpenDisks {
+  readonly access: DiskAccess;
+  /** Why no command reaches the disk of a host. */
+  readonly closed: ReadonlyMap<Address, string>;
+}
+
 /** A cluster that can be observed and changed. A part that is null is one that its platform does not have. */
 export interface LiveCluster {
   readonly name: string;
@@ -74,6 +88,11 @@ export interface LiveCluster {
   readonly reach: ClientReach;
   /** Reaches the running members and their disks, for a backup. */
   readonly disks: (signal: AbortSignal) => DiskAccess;
+  /** Reaches the disks of stopped servers too, during `work`. Absent: `disks` does that. */
+  readonly withOpenDisks?: <Result>(
+    wanted: WantedDisks,
+    work: (disks: OpenDisks) => Promise<Result>,
+  ) => Promise<Result>;
   /** `plan`: the one whose steps the platform checks or takes. */
   platformFor(observers: readonly KnownObserver[], plan?: Plan): Platform;
   /** The tasks around the stages of a plan. */

@@ -23,6 +23,7 @@ import { type SetHosts, setHosts, withFurtherPods } from './observe/set-hosts.js
 import { podDriver } from './recovery/pod-driver.js';
 import { surveyPods } from './recovery/survey-pods.js';
 import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
+import { withPodDisks } from './actions/keep-pod-disks.js';
 import { podDiskAccess } from './actions/pod-disk-access.js';
 
 export const parseKubernetesFile: ParseFile = (text, fileName) => {
@@ -60,6 +61,7 @@ const lateClientMs = 75_000;
 export function liveSet(described: SetCluster): LiveCluster {
   const hosts = setHosts(described);
   const { cluster, reach } = hosts;
+  const disks: LiveCluster['disks'] = (signal) => podDiskAccess(hosts, hosts.transport, signal);
   return {
     name: described.name,
     platform: 'kubernetes',
@@ -83,14 +85,15 @@ export function liveSet(described: SetCluster): LiveCluster {
     membersKey: 'kubernetes.statefulSet',
     notify: described.notify ?? null,
     reach,
-    disks: (signal) => podDiskAccess(hosts, hosts.transport, signal),
+    disks,
+    withOpenDisks: ({ hosts: pods, use, ...set }, work) => withPodDisks({ ...set, hosts }, pods, use, work),
     platformFor: (_, plan) => podPlatform(plan === undefined ? hosts : forPlan(hosts, plan)),
     runTasks: (plan) => {
       const recovery = recoveryOf(plan);
       // No task makes a backup: it would stay on the claim.
       return recovery === null
         ? sessionTasks(hosts, plan, described.kubernetes.dnsSeconds * 1000 + lateClientMs)
-        : recoveryTasks(podDriver(hosts, podPlatform(hosts)), plan, recovery, podLimitMs);
+        : recoveryTasks(podDriver(hosts, podPlatform(hosts)), plan, recovery, podLimitMs, disks);
     },
     settingsFor: (plan) => {
       const usual = {

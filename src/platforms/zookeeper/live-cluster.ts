@@ -80,6 +80,13 @@ export function liveZookeeper(
   const fileSyncMs = syncTimeMs((key) => cluster.zookeeper.settings[key]);
   const settingsOf = (plan: Plan): RunSettings =>
     withSyncTime(settingsFor(tickOf(cluster), plan.expected.unavailableMs), fileSyncMs);
+  const disks: LiveCluster['disks'] = (signal) => {
+    const reach = clientReach(cluster);
+    const { observeWithSettings } = clusterObserver(cluster, transport, reach);
+    return diskAccessOf({ cluster, transport, signal }, reach, (address) =>
+      observeWithSettings(address, signal),
+    );
+  };
   return {
     name: cluster.name,
     platform: 'zookeeper',
@@ -112,13 +119,7 @@ export function liveZookeeper(
     membersKey: 'ensemble',
     notify: cluster.notify ?? null,
     reach: clientReach(cluster),
-    disks: (signal) => {
-      const reach = clientReach(cluster);
-      const { observeWithSettings } = clusterObserver(cluster, transport, reach);
-      return diskAccessOf({ cluster, transport, signal }, reach, (address) =>
-        observeWithSettings(address, signal),
-      );
-    },
+    disks,
     platformFor: (observers) => zookeeperPlatform(cluster, transport, observers, readings),
     runTasks: (plan, observers) => {
       const recovery = recoveryOf(plan);
@@ -128,6 +129,7 @@ export function liveZookeeper(
           plan,
           recovery,
           settingsOf(plan).gateLimitMs,
+          disks,
         );
       const absent = observers.flatMap(({ address, served }) => (served ? [] : [address]));
       return joinTasks([

@@ -22,6 +22,7 @@ import { compareDisks } from './source/compare-disks.js';
 import { copyData, diskWorkLimitMs } from './copy/copy-data.js';
 import { onEachHost, type RecoveryHosts, runOn } from './run-on-hosts.js';
 import { otherRecoveries, requestOf } from './alternative-commands.js';
+import { noteContainedDisks, type RunningDisks } from './note-kept-disks.js';
 import { purgedSource } from './source/purged-source.js';
 import type { RecoveryDriver, RecoveryContext, DriverTask } from './recovery-driver.js';
 import { leadersAmong } from './preflight/survey-result.js';
@@ -30,12 +31,13 @@ import { readingTask, repeatableTask } from './task-builders.js';
 const keepDiskFile = shellFile(new URL('./shell/keep-disk.sh', import.meta.url));
 const newDataFile = shellFile(new URL('./shell/new-data.sh', import.meta.url), ['epoch', 'added_log']);
 
-/** `limitMs`: how long an observer can take until it serves. */
+/** `limitMs`: how long an observer can take until it serves. `disks`: absent if the kept disks have more than ZooKeeper's files. */
 export function recoveryTasks(
   driver: RecoveryDriver,
   plan: Plan,
   recovery: Recovery,
   limitMs: number,
+  disks?: RunningDisks,
 ): RunTasks {
   const job = { driver, plan, recovery, targets: addressesIn(plan.to, plan.observers?.to ?? []) };
   const [claim, copy] = [claimHostsTask(job), copyDataTask(job)];
@@ -52,7 +54,7 @@ export function recoveryTasks(
       startAllTask(job),
     ],
     afterStage: () => [compareDataTask(job, limitMs)],
-    afterRun: (stages) => [...driver.lastChecks(stages), releaseHostsTask(job)],
+    afterRun: (stages) => [...driver.lastChecks(stages), releaseHostsTask(job, disks)],
     otherRecoveries: (state) => otherRecoveries(driver, plan, recovery, state),
   };
 }
@@ -94,7 +96,11 @@ function copyDataTask(job: RecoveryJob): Task {
 
 /** A backup or a past moment can't change any more. To copy it before the servers stop shortens the outage. */
 function copiesEarly({ driver, recovery: { source } }: RecoveryJob): boolean {
-  return driver.copiesEarly && (source.kind === 'backup' || 'path' in source || source.cut !== undefined);
+  return driver.copiesEarly && isFromThePast(source);
+}
+
+function isFromThePast(source: Recovery['source']): boolean {
+  return source.kind === 'backup' || 'path' in source || source.cut !== undefined;
 }
 
 function replaceDataTask(job: RecoveryJob): Task {
@@ -114,13 +120,18 @@ function compareDataTask({ driver, targets }: RecoveryJob, limitMs: number): Tas
   );
 }
 
-function releaseHostsTask(job: RecoveryJob): Task {
-  return changeTask(
-    job,
-    'release-hosts',
-    'remove the mark of the recovery from the hosts',
-    job.driver.release,
-  );
+function releaseHostsTask(job: RecoveryJob, disks: RunningDisks | undefined): Task {
+  const {
+    driver,
+    plan,
+    recovery: { source, survivors },
+  } = job;
+  return changeTask(job, 'release-hosts', 'remove the mark of the recovery from the hosts', async (work) => {
+    const { run, signal } = work.context;
+    if (disks !== undefined && !isFromThePast(source))
+      await noteContainedDisks(disks, { run, holders: survivors, members: addressesIn(plan.to) }, signal);
+    return driver.release(work);
+  });
 }
 
 function driverTasks(job: RecoveryJob, tasks: readonly DriverTask[] = []): readonly Task[] {

@@ -57,7 +57,13 @@ fallocate --keep-size --length 100G "$log"; df --output=avail . | tail -n 1`;
       'test',
     );
     expect([restored.status, await holders()], restored.err).toEqual([0, 3]);
-    await zk.hosts.on('zk1', /rm -r .*/.exec(out)?.[0] ?? 'false');
-    expect(await zk.hosts.on('zk1', `ls ${files('succession-backup')}`)).not.toContain('disk-');
+    const listing = (): Promise<string> =>
+      zk.hosts.on('zk1', `find ${files('succession-backup')} -type f | sort`);
+    const before = (await listing()).split('\n');
+    const deleted = await zk.hosts.cli(...offeredIn(out, 'backups delete disk-'), '--confirm', 'test');
+    expect([deleted.status, await holders()], deleted.err).toEqual([0, 3]);
+    const others = before.filter((path) => !path.includes('/disk-'));
+    expect(others.length).toBeLessThan(before.length);
+    expect((await listing()).split('\n')).toEqual(others);
   });
 });

@@ -18,6 +18,10 @@ describe.skipIf(lacking !== null)(
       onTestFinished(async () => void (await zk.remove()));
       await zk.write('/precious', 50);
       expect(await zk.count('/precious')).toEqual([50, 50, 50]);
+      await zk.inPod(
+        'zk-0',
+        'cd /data/zookeeper; mkdir -p succession-backup/crashed; cp -r version-2 succession-backup/crashed',
+      );
       await zk.inPod('zk-0', 'echo 0 >/data/zookeeper/version-2/currentEpoch; kill 1');
       await zk.kubectl('delete', 'pvc', 'data-zk-1', 'data-zk-2', '--wait=false');
       await zk.kubectl('delete', 'pod', 'zk-1', 'zk-2');
@@ -33,6 +37,26 @@ describe.skipIf(lacking !== null)(
       expect(expectStatus(await zk.run('apply', '--restart', 'zk-0', '--yes'), 5)).toContain(
         '--give-up-disk zk-0',
       );
+      // A second pod reaches the claim of the pod that crashes.
+      await zk.inPod(
+        'zk-1',
+        'cd /data/zookeeper; mkdir -p succession-backup/old; cp -r version-2 succession-backup/old',
+      );
+      const listed = await zk.run('backups', '-o', 'json');
+      expectStatus(listed, 0);
+      expect(JSON.parse(listed.out)).toMatchObject({
+        backups: [
+          { name: 'crashed', host: 'zk-0', inEnsemble: 'no' },
+          { name: 'old', host: 'zk-1', inEnsemble: 'yes' },
+        ],
+        unread: [],
+      });
+      expectStatus(await zk.run('backups', 'delete', 'crashed', '--yes'), 2);
+      expectStatus(await zk.run('backups', 'delete', 'crashed', '--confirm', cluster), 0);
+      expect(JSON.parse((await zk.run('backups', '-o', 'json')).out)).toMatchObject({
+        backups: [{ name: 'old' }],
+      });
+
       const end = await zk.run(...rebuild, '--give-up-disk', 'zk-0');
       expectStatus(end, 0);
       expect(await zk.count('/precious')).toEqual([0, 0, 0]);
@@ -40,8 +64,14 @@ describe.skipIf(lacking !== null)(
       const printed = (pattern: RegExp) => pattern.exec(end.out)?.[0].split(' ') ?? [];
       expectStatus(await zk.run(...printed(/recover --from-backup .*/), '--confirm', cluster), 0);
       expect(await zk.count('/precious')).toEqual([50, 50, 50]);
-      await lab().admin(['env', `KUBECONFIG=${zk.kubeconfig}`, ...printed(/kubectl .* rm -r .*/)]);
-      expect(await zk.inPod('zk-0', 'ls /data/zookeeper/succession-backup')).not.toContain('disk-');
+      const listing = async () =>
+        (await zk.inPod('zk-0', 'find /data/zookeeper/succession-backup -type f | sort')).split('\n');
+      const before = await listing();
+      expectStatus(await zk.run(...printed(/backups delete .*/), '--confirm', cluster), 0);
+      const others = before.filter((path) => !path.includes('/disk-'));
+      expect(others.length).toBeLessThan(before.length);
+      expect(await listing()).toEqual(others);
+      expect(await zk.count('/precious')).toEqual([50, 50, 50]);
       await zk.expectAsInstalled();
     });
 

@@ -107,11 +107,10 @@ describe.skipIf(lacking !== null)(
         expect(await claims()).toBe(claimsBefore);
         await zk.expectAsInstalled();
 
-        const removals = (await zk.run('show', run)).out.match(/kubectl .* rm -r .*/g) ?? [];
-        expect(removals).toHaveLength(3);
+        const [removal = ''] = /backups delete .*/.exec((await zk.run('show', run)).out) ?? [];
         const kept = () => zk.inPod('zk-1', 'ls /data/zookeeper/succession-backup');
         expect(await kept()).toContain(run);
-        await lab().admin(['env', `KUBECONFIG=${zk.kubeconfig}`, 'sh', '-ec', removals.join('\n')]);
+        expectStatus(await zk.run(...removal.split(' '), ...zk.confirm), 0);
         expect(await kept()).not.toContain(run);
         expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
       },

@@ -114,6 +114,14 @@ async function runWithBackup(desk: Desk): Promise<void> {
   expect(await desk.namesOn('zk1', '/')).not.toContain('later');
 }
 
+async function keptDisks(desk: Desk): Promise<void> {
+  const report = await desk.ask('recover', '--from-disk', 'zk3', '--confirm', 'test');
+  const refusal = await desk.ask('backups', 'delete', 'unknown');
+  expect((await desk.type(refusal, 'backups')).out).toContain(await desk.newestRun());
+  await desk.type(report, 'backups delete', '--yes');
+  expect((await desk.type(refusal, 'backups')).out).toContain('No backups or kept disks');
+}
+
 async function halfDoneChange(desk: Desk): Promise<void> {
   await desk.killAfter('step-done update', '--replace', 'zk1=zk4');
   await desk.say('runs', '--abandon', await desk.newestRun());
@@ -166,6 +174,8 @@ const offeredAfter: Readonly<Record<NextCommand['kind'], ((desk: Desk) => Promis
   explain: finishedReplacement,
   exchange: finishedReplacement,
   'restore-backup': runWithBackup,
+  backups: keptDisks,
+  'delete-backup': keptDisks,
   target: halfDoneChange,
   recover: twoLostDisks,
   'try-recovery': twoLostDisks,

@@ -1,7 +1,6 @@
 // The last copy of the data is on a host that is no member: in a seed, or in the backup of a replaced member.
 // @module-tag long
 
-import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -41,7 +40,7 @@ test('an abandoned run deletes its seed only while the ensemble has the data', a
   });
   await typeOffered(lab.home, said, 'recover --from-backup', '--confirm', 'test');
   await lab.expectNodes(members, '/precious', 20);
-  execFileSync('sh', ['-c', /rm -r .*/.exec(said)?.[0] ?? 'false']);
+  await typeOffered(lab.home, said, 'backups delete', '--confirm', 'test');
   expect(readdirSync(kept)).toEqual([]);
 });
 

@@ -32,6 +32,8 @@ function erasingSentences(text: string): readonly string[] {
 const exceptions: readonly (readonly [string, string, string])[] = [
   ['lab.ts', 'delete the folder of the lab', 'a lab has no real data'],
   ['lab.ts', 'Kill a server and delete its data', 'a lab has no real data'],
+  ['program.ts', 'List or delete the backups', 'the command that compares a copy first'],
+  ['backups.ts', "'Delete a ", 'the help of that command'],
   ['counterexample.ts', 'finds only empty replicas', 'no advice'],
   ['proof.md', 'Empty disks have a vote', 'no advice'],
   ['dcos-masters.md', 'begins a new, empty log', 'no advice'],
@@ -44,7 +46,6 @@ const exceptions: readonly (readonly [string, string, string])[] = [
   ['kubernetes.md', 'Then delete the pod', 'after `succession verify` has passed the copy'],
   ['statefulsets.md', 'the pod with the highest weight first', 'step 1 has checked the claims'],
   ['statefulsets.md', 'Delete the other pods, one at a time', 'step 1 has checked the claims'],
-  ['kept-disk.ts', 'const removal = `rm -r', 'printed with the evidence about that copy'],
 ];
 
 /** The owner of the advice; labs, whose data are made up; and pages that are generated from `src/` or are no manual. */

@@ -37,6 +37,7 @@ export function memoryDisk(name: string, content: Files, backups: HostDisk['back
     logFolder: '/data',
     places: { data: '/data', log: '/data' },
     backups,
+    copySizes: [],
     pathOf: (file) => `/data/version-2/${file.name}`,
     listing: {
       origin: 'server',

@@ -35,7 +35,13 @@ export interface Survivor {
 export function survivorsWith(hosts: Readonly<Record<string, Survivor>>): Promise<readonly AnsweringHost[]> {
   const all = Object.entries(hosts).map(([address, host]) => {
     const names = Object.keys(host.backups ?? {});
-    const backups = names.map((name) => ({ name, isKept: false, givenUp: host.givenUp ?? null }));
+    const backups = names.map((name) => ({
+      name,
+      kind: 'backup' as const,
+      folders: [],
+      isRestorable: true,
+      givenUp: host.givenUp ?? null,
+    }));
     return { ...host, address, names, disk: memoryDisk(address, host.files, backups) };
   });
   standInDisks(

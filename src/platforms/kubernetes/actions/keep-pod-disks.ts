@@ -14,9 +14,15 @@ import {
   plannedDiskProblems,
   plannedDiskUses,
 } from '../../../servers/storage/retention/planned-retention.js';
+import type { OpenDisks } from '../../contract/live-cluster.js';
 import { noAnswerRemedy, watchRequests } from '../api/kubectl.js';
 import { hasJustRestarted, podState } from '../observe/pod-state.js';
-import { type DiskReaders, type StatefulSetContext, withDiskReaders } from '../recovery/pod-disks.js';
+import {
+  type DiskReaders,
+  type DiskReaderUse,
+  type StatefulSetContext,
+  withDiskReaders,
+} from '../recovery/pod-disks.js';
 import { podDiskAccess } from './pod-disk-access.js';
 import type { PodContext, Unfinished } from './pod-context.js';
 
@@ -78,12 +84,31 @@ export async function keepBeforeStart(
   });
 }
 
+/** Does the work with a second pod for each of these pods whose container does not run. */
+export function withPodDisks<Result>(
+  set: StatefulSetContext,
+  pods: readonly Address[],
+  use: DiskReaderUse,
+  work: (disks: OpenDisks) => Promise<Result>,
+): Promise<Result> {
+  return withDiskReaders(set, async (readers) => {
+    const closed = new Map<Address, string>();
+    await Promise.all(
+      pods.map(async (address) => {
+        const obstacle = await openDisk(set, readers, address, use);
+        if (obstacle !== null) closed.set(address, obstacle);
+      }),
+    );
+    return work({ access: podDiskAccess(set.hosts, readers.transport, set.signal), closed });
+  });
+}
+
 /** Returns why no command can reach the disk, or null. A second pod would be stuck for the same cause as the pod. */
 async function openDisk(
   { hosts, signal }: StatefulSetContext,
   readers: DiskReaders,
   address: Address,
-  use: 'read' | 'keep',
+  use: DiskReaderUse,
 ): Promise<string | null> {
   const answer = await hosts.view(signal, 0);
   if (answer.kind === 'failed') return answer.reason;

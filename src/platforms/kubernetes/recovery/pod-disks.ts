@@ -83,11 +83,14 @@ function withRemedy({ reason, remedy }: Unfinished): string {
   return `${reason} (${remedy})`;
 }
 
+/** `keep` and `delete` change only the copies beside the data. */
+export type DiskReaderUse = 'read' | 'keep' | 'delete';
+
 /** The disks of pods that no run need hold. `transport` reaches the container of a member, or its second pod after `open`. */
 export interface DiskReaders {
   readonly transport: Transport;
   /** Returns null when a second pod runs on the claims of this one, or else why none does. */
-  readonly open: (pod: Pod, use?: 'read' | 'keep') => Promise<string | null>;
+  readonly open: (pod: Pod, use?: DiskReaderUse) => Promise<string | null>;
 }
 
 /** Deletes the second pods that `read` has started, also if the operator stops it. */
@@ -103,12 +106,12 @@ export async function withDiskReaders<Result>(
     const work = workOnPod({ hosts, signal }, pod.metadata.name, pod);
     opened.add(work.address);
     // The process of the run that holds the pod can still need its second pod.
-    if (use === 'read' && hasHold(pod) && (await hasRunningSecondPod(work))) return null;
+    if (use !== 'keep' && hasHold(pod) && (await hasRunningSecondPod(work))) return null;
     own.push(pod);
     say?.(
       `The container of ${work.address} can't be read. The pod ${secondPodName(work.address)} reads its disk, and is then deleted.`,
     );
-    const obstacle = await renewSecondPod(work, pod, use);
+    const obstacle = await renewSecondPod(work, pod, use === 'read' ? use : 'keep');
     return obstacle === null ? null : withRemedy(obstacle);
   };
   try {

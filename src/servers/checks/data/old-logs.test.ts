@@ -25,6 +25,7 @@ function member(address: string, mode: string, files: Files): CheckedMember {
     service: { address, mode, epoch: 1, zxid: '0x100000003' },
     paths: { data, log: data },
     shell: { dial: address, script },
+    host: { disk: [] },
   } as unknown as CheckedMember;
 }
 

@@ -30,6 +30,7 @@ import type { DiskAccess } from '../../storage/disk-access.js';
 import { wasGivenUp, isFromBeforeRecovery } from '../../storage/retention/given-up-history.js';
 import { type CheckedMember, hasProcess } from '../../member/read-server.js';
 import { diskErrorFinding } from './data-folders.js';
+import { largeCopyFindings } from './large-copies.js';
 
 /** Where the writes are. `backup`: null for the disk of `host` itself. `before`: for `recover --before`. */
 interface OtherData {
@@ -133,7 +134,10 @@ async function findingsOn(search: Search, member: CheckedMember): Promise<readon
       (search.depth === 'quick' && serves ? diskErrorFinding(address, disk.reason) : null) ??
         notCompared(address, serves, `its files can't be listed: ${disk.reason}`),
     ];
-  const findings = [...(await diskFindings(search, disk, member))];
+  const findings = [
+    ...(await diskFindings(search, disk, member)),
+    ...largeCopyFindings(member, disk.copySizes),
+  ];
   // The newest first, and one after the other: an SSH server allows ten sessions.
   for (const backup of search.depth === 'causes' ? [] : disk.backups.toReversed())
     findings.push(...(await backupFindings(search, ownerOf(member), disk, backup)));
@@ -187,7 +191,7 @@ async function backupFindings(
   search: Search,
   owner: DiskOwner,
   own: HostDisk,
-  { name, isKept, givenUp }: HostDisk['backups'][number],
+  { name, kind, givenUp }: HostDisk['backups'][number],
 ): Promise<readonly MemberFinding[]> {
   const { ports, served, servedNow, servedBackups } = search;
   const { address: host } = owner;
@@ -206,9 +210,10 @@ async function backupFindings(
   const present = history.kind === 'served' ? (history.disks[0] ?? own) : own;
   if (isFromBeforeRecovery(disk, present)) return [];
   // A run can be writing its backup now.
-  const question = isKept
-    ? ({ served, depth: 'listing' } as const)
-    : ({ served: servedNow, depth: 'last-transaction' } as const);
+  const question =
+    kind === 'kept-disk'
+      ? ({ served, depth: 'listing' } as const)
+      : ({ served: servedNow, depth: 'last-transaction' } as const);
   const answer = await compareHistory({ disk, mayBeAhead: false, ...question });
   if (answer.kind === 'unread') return notRead(answer.reason);
   if (answer.kind !== 'other-history') return [];

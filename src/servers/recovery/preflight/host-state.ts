@@ -13,7 +13,6 @@ import { hostScript } from '../../member/host-script.js';
 import { type ObservedServer, observeHost } from '../../member/observe-host.js';
 import { serverView, type ServerView } from '../../host/cluster-spec.js';
 import { readOnHost, type ReadSource, type ReadingHosts } from '../source/read-sources.js';
-import { backupsLibrary } from '../../storage/copies/backup-folder.js';
 
 const readRecoveryStateFile = shellFile(new URL('../shell/read-recovery-state.sh', import.meta.url));
 
@@ -29,9 +28,7 @@ const placeSchema = z.object({
   logSpace: printed.text.pipe(spaceSchema),
   dataFilesSpace: printed.text.pipe(spaceSchema),
   logFilesSpace: printed.text.pipe(spaceSchema),
-  /** The runs of which the host has a backup. */
-  backup: printed.texts,
-  /** The folder of these backups, if there is one. */
+  /** The folder of the backups, if there is one. */
   backups: printed.texts,
 });
 
@@ -55,17 +52,12 @@ export interface MissingHost {
 
 export type HostState = AnsweringHost | MissingHost;
 
-/** The marks of recoveries, the backups and the free space of a host. Read-only. */
+/** The marks of recoveries and the free space of a host. Read-only. */
 export function readRecoveryState(
   hosts: HostClient,
   view: ServerView,
 ): Promise<KnownHost<AnsweringHost['place']> | HostUnknown> {
-  return readServer(
-    hosts,
-    view,
-    hostScript(view, spaceLibrary, backupsLibrary, readRecoveryStateFile({})),
-    placeSchema,
-  );
+  return readServer(hosts, view, hostScript(view, spaceLibrary, readRecoveryStateFile({})), placeSchema);
 }
 
 /** The server, the disk and the marks of one host. Read-only. */

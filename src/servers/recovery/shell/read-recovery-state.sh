@@ -2,7 +2,6 @@
 
 . ../../member/shell/host.sh
 . ../../host/shell/space.sh
-. ../../storage/copies/shell/backups.sh
 
 show claimedBy "$data/succession.recovery"
 show replacedBy "$data/succession.replacing"
@@ -11,9 +10,3 @@ say logSpace "$(space_of "$log")"
 say dataFilesSpace "$(space_of "$data/version-2")"
 say logFilesSpace "$(space_of "$log/version-2")"
 say_backups "$data"
-for backup in "${kept_root:-$data/$backups}"/*; do
-  case $backup in
-    *.partial) ;;
-    *) [ ! -d "$(kept_place "$data" "${backup##*/}")/version-2" ] || say backup "${backup##*/}" ;;
-  esac
-done

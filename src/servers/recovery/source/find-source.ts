@@ -315,7 +315,8 @@ async function findBackup(
   { run, host, before }: Extract<WantedSource, { readonly kind: 'backup' }>,
 ): Promise<Candidates | SourceRefused> {
   const holders = [...search.survivors, ...search.others].filter(
-    ({ address, place }) => place.backup.includes(run) && (host ?? address) === address,
+    ({ address, content }) =>
+      content.at.backups.some(({ name }) => name === run) && (host ?? address) === address,
   );
   if (holders.length === 0) {
     const message =

@@ -55,7 +55,11 @@ const shownBackups = 3;
 
 /** The newest backups. The name of a run begins with its time. */
 export function backupOptions(search: SourceSearch, except?: string): readonly OfferedCommand[] {
-  const runs = new Set([...search.survivors, ...search.others].flatMap(({ place }) => place.backup));
+  const runs = new Set(
+    [...search.survivors, ...search.others].flatMap(({ content }) =>
+      content.at.backups.map(({ name }) => name),
+    ),
+  );
   const ofRuns = [...runs]
     .filter((run) => run !== except && !isKeptDiskName(run))
     .toSorted()

@@ -18,8 +18,7 @@ import {
 } from './disk-files.js';
 import { bytesFromHost } from './stream-from-host.js';
 import type { DiskUnknown } from './read-disk.js';
-import { backupsLibrary } from '../copies/backup-folder.js';
-import { runNameSchema } from '../../../planner/recovery/recovery.js';
+import { catalogueFields, catalogueLibrary, type CopySize, type StoredCopy } from '../copies/catalogue.js';
 import { atLowPriority } from '../../host/low-priority.js';
 
 const listDiskFile = shellFile(new URL('./shell/list-disk.sh', import.meta.url), [
@@ -51,8 +50,7 @@ const listingSchema = z.object({
   file: printed.texts.pipe(z.array(fileSchema)),
   /** `SIZE PATH` of each other file in the two folders. */
   other: printed.texts,
-  /** `KIND/NAME/GIVEN_UP` for each folder in `succession-backup`. */
-  backup: printed.texts,
+  ...catalogueFields,
   absentLogs: printed.texts,
   /** `NAME BASE64` with the first bytes of a log. */
   logStart: printed.texts,
@@ -83,12 +81,10 @@ export interface HostDisk extends DiskFiles {
   readonly logFolder: string;
   /** The folders that have the listed `version-2`: the two above, or those of the backup. */
   readonly places: { readonly data: string; readonly log: string };
-  /** The backups on that host, the oldest first. `isKept`: it is a kept disk. `givenUp`: the content of its file `given-up`. */
-  readonly backups: readonly {
-    readonly name: string;
-    readonly isKept: boolean;
-    readonly givenUp: string | null;
-  }[];
+  /** The copies on that host that `recover --from-backup` can name. */
+  readonly backups: readonly StoredCopy[];
+  /** The sizes of all copies there. Empty in the listing of a backup. */
+  readonly copySizes: readonly CopySize[];
   /** Where the host has this file. */
   readonly pathOf: (file: DiskFile) => string;
 }
@@ -109,7 +105,7 @@ export async function hostDisk(
   const answer = await readHost(
     hosts,
     owner.dial,
-    owner.script(backupsLibrary, part),
+    owner.script(catalogueLibrary, part),
     listingSchema,
     options,
   );
@@ -136,7 +132,8 @@ export async function hostDisk(
     dataFolder,
     logFolder,
     places,
-    backups: answer.backup.flatMap(backupIn),
+    backups: answer.copy.filter(({ isRestorable }) => isRestorable),
+    copySizes: answer.copySize,
     pathOf,
     listing: {
       // A recovery keeps all files of a stopped server. A run copies only the snapshots and logs of a running one.
@@ -168,11 +165,4 @@ export async function hostDisk(
 
 function pathIn({ data, log }: HostDisk['places']): HostDisk['pathOf'] {
   return (file) => `${file.kind === 'log' ? log : data}/version-2/${file.name}`;
-}
-
-/** Empty for a folder that `recover --from-backup` could not name. */
-function backupIn(line: string): HostDisk['backups'] {
-  const [kind, name = '', givenUp] = line.split('/');
-  const isBackup = runNameSchema.safeParse(name).success && !name.endsWith('.partial');
-  return isBackup ? [{ name, isKept: kind === 'kept', givenUp: givenUp || null }] : [];
 }

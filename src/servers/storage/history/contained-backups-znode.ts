@@ -1,4 +1,4 @@
-// A znode that lists the backups whose transactions the history of this tree contains.
+// A znode that lists the backups and kept disks whose transactions the history of this tree contains.
 //
 // Autopurge deletes the logs that could show this, often within hours. The znode outlasts them, and it vanishes or goes
 // back together with the tree: an ensemble that was emptied or reverted does not list the backups of its lost writes.

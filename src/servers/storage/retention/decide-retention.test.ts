@@ -113,7 +113,13 @@ test.each([
 );
 
 const backups = (...marks: (string | null)[]) =>
-  marks.map((givenUp) => ({ name: 'disk-1', isKept: true, givenUp }));
+  marks.map((givenUp) => ({
+    name: 'disk-1',
+    kind: 'kept-disk' as const,
+    folders: [],
+    isRestorable: true,
+    givenUp,
+  }));
 
 test('a history that was given up needs no second consent while the member has it only in its old logs', async () => {
   const joined = { ...served, ...lost, 'log.200000001': served['log.200000001'] ?? '', currentEpoch: '3' };

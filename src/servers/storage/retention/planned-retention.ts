@@ -2,7 +2,7 @@
 
 import type { ExamRequest, PlannedSteps } from '../../../engine/contract/examination.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
-import { type DiskUse, removalCommand } from '../../../engine/contract/kept-disk.js';
+import type { DiskUse } from '../../../engine/contract/kept-disk.js';
 import { hasOtherHistory, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { spell, offer } from '../../../engine/contract/next-command.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
@@ -107,7 +107,7 @@ function problemsOfDecision(
       const restore = { kind: 'restore-backup', run: kept.name, host: address, before: kept.before } as const;
       const laterCommands = [
         offer(restore, `To serve the kept data of ${address} after the run`, clusterFile),
-        { purpose: 'To free their space', command: removalCommand(kept) },
+        offer({ kind: 'delete-backup', name: kept.name, host: address }, 'To free their space', clusterFile),
       ];
       return [{ ...hostHint(address, seen, 'the run keeps its files'), laterCommands }];
     }

@@ -33,7 +33,10 @@ async function backUpBeside(earlier: readonly string[], freeKiB: number, further
 function assumeAllContained(): void {
   const judge = vi
     .spyOn(earlierBackups, 'verifyEarlierBackups')
-    .mockImplementation(async (...[, , , names]) => ({ contained: names, others: [] }));
+    .mockImplementation(async (...[, , , copies]) => ({
+      contained: copies.flatMap(({ name, kind }) => (kind === 'backup' ? [name] : [])),
+      others: [],
+    }));
   onTestFinished(() => judge.mockRestore());
 }
 

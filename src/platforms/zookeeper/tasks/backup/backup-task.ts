@@ -24,6 +24,7 @@ import {
 import { servingLeader } from '../../../../servers/storage/history/ensemble-history.js';
 import { type DiskAccess, diskOwnerOf, diskAccessOf } from '../../../../servers/storage/disk-access.js';
 import { clusterObserver } from '../../../../servers/member/cluster-observer.js';
+import { catalogueFields, catalogueLibrary } from '../../../../servers/storage/copies/catalogue.js';
 import { verifyEarlierBackups } from './earlier-backups.js';
 import { movesIn } from '../../../../planner/work/stage-work.js';
 import type { Move } from '../../../../planner/work/move.js';
@@ -168,7 +169,7 @@ function judge(attempts: readonly Attempt[]): Awaited<ReturnType<Task['check']>>
 const listSchema = z.object({
   file: printed.texts,
   free: printed.texts.pipe(z.array(spaceSchema)),
-  earlier: printed.texts,
+  ...catalogueFields,
 });
 const keptSchema = z.object({ folder: printed.text, logFolder: printed.text });
 
@@ -189,16 +190,26 @@ async function keepFiles(
   if (disk.kind === 'unusable' && verified === null && reading.files.some(({ kind }) => kind === 'snapshot'))
     return fail(disk.reason);
   // The server has gone on writing, so the files are listed again.
-  const listing = hostScript(host, backupsLibrary, spaceLibrary, listDataFiles({}));
+  const listing = hostScript(host, catalogueLibrary, spaceLibrary, listDataFiles({}));
   const listed = await readHost(hosts, dial, listing, listSchema, { timeoutMs, onlyReads: true });
   if (listed.kind === 'unknown') return fail(listed.reason);
   const present = listed.file.map(dataFile);
   const files = filesToKeep(present, verified);
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
   if (files.length === 0) return fail(`no data in ${host.dataDirectory}/version-2`);
-  const earlier = listed.earlier.map(dataFile);
-  const names = earlier.flatMap(({ name }) => (name === run ? [] : [name]));
-  const { contained, others } = await verifyEarlierBackups(hosts, members, diskOwnerOf(host), names);
+  const earlier = listed.copySize.map(({ name, device, ownBytes }) => ({
+    name,
+    disk: device,
+    bytes: ownBytes,
+  }));
+  const copies = listed.copy.filter(({ name }) => name !== run);
+  const { contained, others } = await verifyEarlierBackups(
+    hosts,
+    members,
+    diskOwnerOf(host),
+    copies,
+    listed.copySize,
+  );
   const staying = backupClause(
     others,
     'kept the backup of',

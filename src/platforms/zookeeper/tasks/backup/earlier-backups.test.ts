@@ -20,17 +20,21 @@ const histories = { early, served, lost, anew, doubtful, ahead: { ...served, cur
 
 /** Judges these backups of zk1. `listed`: the lines of the znode with the served backups. */
 function judge(names: readonly string[], listed: readonly string[] = [], modes: Modes = { zk2: 'leader' }) {
-  const backups = [...Object.keys(histories), 'silent'].map((name) => ({
+  const copies = names.map((name) => ({
     name,
-    isKept: false,
+    kind: name.startsWith('kept') ? ('kept-disk' as const) : ('backup' as const),
+    folders: [],
+    isRestorable: true,
     givenUp: null,
   }));
+  const sizes = [{ name: 'notes', device: '1', changedAt: 0, bytes: 1, ownBytes: 1, hasOtherFiles: true }];
   standInDisks({
     zk2: memoryDisk('zk2', served),
-    'zk1/silent': silentDisk(memoryDisk('zk1', early, backups)),
-    'zk1/notes': memoryDisk('zk1', {}, backups),
+    'zk1/silent': silentDisk(memoryDisk('zk1', early)),
+    'zk1/notes': memoryDisk('zk1', early),
+    'zk1/kept': memoryDisk('zk1', early),
     ...Object.fromEntries(
-      Object.entries(histories).map(([run, files]) => [`zk1/${run}`, memoryDisk('zk1', files, backups)]),
+      Object.entries(histories).map(([run, files]) => [`zk1/${run}`, memoryDisk('zk1', files)]),
     ),
   });
   const spy = vi.spyOn(servedBackups, 'readContainedBackups').mockResolvedValue(listed);
@@ -38,11 +42,11 @@ function judge(names: readonly string[], listed: readonly string[] = [], modes: 
   const access = standInSite(modes);
   const owner = access.ownerOf('zk1');
   assert(owner !== undefined);
-  return verifyEarlierBackups(access, ['zk1', 'zk2'], owner, names);
+  return verifyEarlierBackups(access, ['zk1', 'zk2'], owner, copies, sizes);
 }
 
-test('only backups that the served history contains may go, the oldest first', async () => {
-  expect(await judge(['served', 'lost', 'early', 'early'])).toEqual({
+test('only backups that the served history contains may go', async () => {
+  expect(await judge(['early', 'lost', 'served'])).toEqual({
     contained: ['early', 'served'],
     others: ['lost'],
   });
@@ -54,13 +58,13 @@ test.each([
   ['doubtful', 'has a file that is not understood'],
   ['silent', 'is not read'],
   ['unlisted', 'is not listed'],
-  ['notes', 'is a folder of the operator'],
+  ['notes', 'has files of the operator'],
 ])('the backup %s stays, because it %s', async (run) => {
   expect(await judge([run])).toEqual({ contained: [], others: [run] });
 });
 
-test('a folder whose name no run can have is not judged', async () => {
-  expect(await judge(['my files'], ['my files zk1'])).toEqual({ contained: [], others: [] });
+test('a kept disk is not judged, although the served history contains it', async () => {
+  expect(await judge(['kept'], ['kept zk1'])).toEqual({ contained: [], others: [] });
 });
 
 test('the znode frees a backup of that host whose logs the members have purged', async () => {

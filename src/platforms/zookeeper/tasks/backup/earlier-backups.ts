@@ -1,16 +1,10 @@
 // Finds out which earlier backups of a host a run may delete: only those that the served history contains. Read-only.
 
 import type { Address } from '../../../../model/ensemble.js';
-import { runNameSchema } from '../../../../planner/recovery/recovery.js';
-import { backupSubfolder } from '../../../../servers/storage/copies/backup-folder.js';
-import { type DiskOwner, hostDisk } from '../../../../servers/storage/disk/host-disk.js';
-import { compareHistory } from '../../../../servers/storage/history/compare-history.js';
-import {
-  backupLine,
-  readContainedBackups,
-} from '../../../../servers/storage/history/contained-backups-znode.js';
-import { readEnsembleHistory, servingLeader } from '../../../../servers/storage/history/ensemble-history.js';
+import type { CopySize, StoredCopy } from '../../../../servers/storage/copies/catalogue.js';
+import { compareCopy, readComparedEnsemble } from '../../../../servers/storage/copies/compare-copy.js';
 import type { DiskAccess } from '../../../../servers/storage/disk-access.js';
+import type { DiskOwner } from '../../../../servers/storage/disk/host-disk.js';
 
 /** Names of runs, the oldest first. */
 export interface EarlierBackups {
@@ -19,31 +13,19 @@ export interface EarlierBackups {
   readonly others: readonly string[];
 }
 
-/** `names`: the folders in the host's `succession-backup` that are no kept disks. */
+/** `copies` and `sizes`: the catalogue of the host. Only the operator deletes its other kinds. */
 export async function verifyEarlierBackups(
   access: DiskAccess,
   members: readonly Address[],
   owner: DiskOwner,
-  names: readonly string[],
+  copies: readonly StoredCopy[],
+  sizes: readonly CopySize[],
 ): Promise<EarlierBackups> {
-  const runs = [...new Set(names)].filter((name) => runNameSchema.safeParse(name).success).sort();
-  const leader =
-    runs.length === 0 ? undefined : servingLeader(await Promise.all(members.map(access.observeService)));
-  const listed = leader === undefined ? [] : await readContainedBackups(access, leader.address);
-  const isContained = async (run: string): Promise<boolean> => {
-    if (listed.includes(backupLine(run, owner.address))) return true;
-    const disk = await hostDisk(access, owner, backupSubfolder(run));
-    // A folder without `version-2` is the operator's.
-    if (disk.kind === 'unknown' || !disk.backups.some(({ name }) => name === run)) return false;
-    const answer = await compareHistory({
-      disk,
-      served: () => readEnsembleHistory(access, members),
-      mayBeAhead: false,
-      depth: 'all-logs',
-    });
-    return answer.kind === 'contained';
-  };
+  const backups = copies.filter(({ kind }) => kind === 'backup');
+  if (backups.length === 0) return { contained: [], others: [] };
+  const ensemble = await readComparedEnsemble(access, members);
   const contained: string[] = [];
-  for (const run of runs) if (await isContained(run)) contained.push(run);
-  return { contained, others: runs.filter((run) => !contained.includes(run)) };
+  for (const copy of backups)
+    if ((await compareCopy(ensemble, owner, copy, sizes)).kind === 'contained') contained.push(copy.name);
+  return { contained, others: backups.map(({ name }) => name).filter((name) => !contained.includes(name)) };
 }

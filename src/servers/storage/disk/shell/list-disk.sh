@@ -4,7 +4,7 @@
 # shellcheck disable=SC2154 # The caller sets them.
 
 . ../../../host/shell/server.sh
-. ../../copies/shell/backups.sh
+. ../../copies/shell/catalogue.sh
 
 : "${subfolder?}"   # `.` for the server's own data, or the folder of a backup below dataDir and dataLogDir.
 : "${newest_logs?}" # The first bytes of so many of the newest logs are printed, and those of the oldest log.
@@ -45,16 +45,6 @@ list_others() {
   done
 }
 
-list_backups() {
-  for backup in "${kept_root:-$data/$backups}"/*; do
-    backup_place=$(kept_place "$data" "${backup##*/}")
-    [ -d "$backup_place/version-2" ] || continue
-    given_up=
-    [ ! -r "$backup_place/$given_up_mark" ] || read -r given_up <"$backup_place/$given_up_mark"
-    if is_kept "${backup##*/}"; then say backup "kept/${backup##*/}/$given_up"; else say backup "run/${backup##*/}/"; fi
-  done
-}
-
 # In a folder that this account can't enter, each file seems to be absent.
 for entered in "$data" "$log" "$data_place" "$log_place"; do
   [ ! -d "$entered" ] || [ -x "$entered" ] || fail "can't list $entered" 'Permission denied'
@@ -68,7 +58,7 @@ log_list=$(list_files "$log_folder" 'log.*') || fail "can't list $log_folder" "$
 printf '%s\n%s\n' "$snapshot_list" "$log_list" | awk 'NF { print "file=" $2, $3, $4, $5, $6, $7 }'
 list_others "$snapshot_folder" snapshot
 [ "$data" = "$log" ] || list_others "$log_folder" log
-list_backups
+if [ "$subfolder" = . ]; then say_copies sizes; else say_copies names; fi
 
 if [ -d "$log_folder" ]; then
   for link in "$log_folder"/log.*; do [ ! -L "$link" ] || [ -e "$link" ] || say absentLogs "$(readlink "$link")"; done

@@ -18,6 +18,8 @@ import { scanIn } from '../../../../../src/servers/storage/java/scan-data.js';
 import { parseClusterFile } from '../../../../../src/platforms/zookeeper/cluster-file/cluster-file.js';
 import { tryGoneFrom } from '../../../../../src/platforms/zookeeper/recovery/check-gone.js';
 import { sentIn } from '../../../../../src/servers/recovery/copy/copy-data.js';
+import { readHostCopies } from '../../../../../src/servers/storage/copies/host-copies.js';
+import { standInSite } from '../../../../support/zookeeper/memory-disks.js';
 import { readRecoveryState } from '../../../../../src/servers/recovery/preflight/host-state.js';
 import { completeSnapshot, logRecord } from '../../../../support/zookeeper/data-files.js';
 import { snapshotWith } from '../../../../support/zookeeper/tree-files.js';
@@ -164,7 +166,8 @@ export const recoveryParsers: readonly Parser[] = [
         'file=67108880 16 512 1798000000 64:8 log.100000001',
         `logStart=log.100000001 ${Buffer.concat([Buffer.alloc(16), records]).toString('base64', 0, 60)}`,
         'other=120 /d/./version-2/log.200000001.gz',
-        'backup=kept/disk-7/0x100000002@2000',
+        'copy=kept-disk yes =0x100000002@2000 /d/succession-backup/disk-7',
+        'copySize=disk-7 64 1798000000 8192 4096 0',
         'isRunning=no',
         'dataFolder=/d',
         'logFolder=/d',
@@ -179,10 +182,22 @@ export const recoveryParsers: readonly Parser[] = [
       }),
   },
   {
-    name: 'the marks, the backups and the free space of a host',
+    name: 'the catalogue of a host',
+    files: ['servers/storage/copies/catalogue', 'servers/storage/copies/host-copies'],
+    seeds: [
+      'now=1798000009\nrecovery=r1\ncopy=backup yes = /d/succession-backup/r0\ncopySize=r0 64 1798000000 8192 4096 0\nunreadCopy=/l/succession-backup',
+    ],
+    parse: (text) =>
+      readHostCopies(
+        { access: { ...standInSite({}), ...printing(text) }, members: [], leader: null, contained: [] },
+        { address: 'a', dial: 'a', script: () => '', paths: { data: '/d', log: '/d' } },
+      ),
+  },
+  {
+    name: 'the marks and the free space of a host',
     files: ['servers/recovery/preflight/host-state'],
     seeds: [
-      'claimedBy=20261227-102559-769c\nreplacedBy=\ndataSpace=64 9000 99999 99 ext4 /d\nlogSpace=65 9000 99999 99 ext4 /l\ndataFilesSpace=64 9000 99999 99 ext4 /d/version-2\nlogFilesSpace=66 90 99999 99 ext4 /l/version-2\nbackup=r1',
+      'claimedBy=20261227-102559-769c\nreplacedBy=\ndataSpace=64 9000 99999 99 ext4 /d\nlogSpace=65 9000 99999 99 ext4 /l\ndataFilesSpace=64 9000 99999 99 ext4 /d/version-2\nlogFilesSpace=66 90 99999 99 ext4 /l/version-2\nbackups=/d/succession-backup',
     ],
     parse: (text) => readRecoveryState(printing(text), viewOf(cluster, 'a')),
   },

@@ -1,9 +1,9 @@
 # Lists the snapshots and transaction logs of a server, and the free space beside them. Changes nothing.
-# Prints `file=DISK BYTES NAME` and the free space. DISK is the number of the file system. For each earlier
-# backup of a run, it prints `earlier=DISK BYTES RUN` with the space that its deletion would free.
+# Prints `file=DISK BYTES NAME` and the free space. DISK is the number of the file system. Also prints the
+# catalogue of the earlier copies.
 
 . ../../../../../servers/member/shell/host.sh
-. ../../../../../servers/storage/copies/shell/backups.sh
+. ../../../../../servers/storage/copies/shell/catalogue.sh
 . ../../../../../servers/host/shell/space.sh
 
 # list FOLDER PREFIX
@@ -15,17 +15,6 @@ list() {
   say free "$(space_of "$1")"
 }
 
-# list_backups FOLDER: a file with a second name frees no space.
-list_backups() {
-  for backup in "$1/$backups"/*; do
-    if [ ! -d "$backup" ] || is_kept "${backup##*/}"; then continue; fi
-    bytes=$(find "$backup" -type f -links 1 -exec stat -c %s {} + 2>/dev/null |
-      awk '{ sum += $1 } END { printf "%.0f", sum }')
-    say earlier "$(stat -c %d "$backup") $bytes ${backup##*/}"
-  done
-}
-
 list "$data" snapshot
 list "$log" log
-list_backups "$data"
-[ "$log" = "$data" ] || list_backups "$log"
+say_copies sizes
