@@ -159,6 +159,36 @@ export async function recordRestore(release: Release): Promise<void> {
   }
 }
 
+/** What a restart, a recovery and a rebuild leave in `succession-backup` of 10.0.0.1. */
+export async function recordCopies(release: Release, keepsDisks: boolean): Promise<void> {
+  const place = freshPlace(release, 'plain');
+  const cluster = join(place.home, plainLab, 'cluster.yaml');
+  const change = (...words: readonly string[]) =>
+    expectStatus(place, 0, ...words, '--cluster', cluster, '--confirm', 'lab');
+  try {
+    await startPlainLab(place);
+    await writeNodes(cluster, '10.0.0.1', '/early');
+    await change('apply', '--restart', '10.0.0.2', '--yes');
+    await writeNodes(cluster, '10.0.0.1', '/late');
+    await change('recover', '--from-backup', basename(newestRun(place)));
+    if (keepsDisks) {
+      await writeNodes(cluster, '10.0.0.1', '/lost');
+      await expectStatus(place, 0, 'lab', 'kill', '10.0.0.1');
+      const others = ['10.0.0.2', '10.0.0.3'];
+      for (const host of others) {
+        await expectStatus(place, 0, 'lab', 'kill', host);
+        rmSync(join(place.home, plainLab, 'hosts', host, 'data/version-2'), { recursive: true });
+      }
+      for (const host of others) await expectStatus(place, 0, 'lab', 'start', host);
+      await writeNodes(cluster, '10.0.0.3', '/anew');
+      await change('apply', '--rebuild', '10.0.0.1', '--give-up-disk', '10.0.0.1', '--yes');
+    }
+    storeArchive(release, 'copies', join(place.home, plainLab, 'hosts/10.0.0.1/data'), ['succession-backup']);
+  } finally {
+    await run(place, ['lab', 'down']);
+  }
+}
+
 function labServer(
   clusterFile: string,
   address: string,

@@ -1,9 +1,10 @@
 // Stores what a release writes, in test/releases/samples/COMMIT. It needs root on Linux, and git history.
 //
-//   npx tsx tools/releases/record.ts COMMIT [surface] [plain] [recovery] [restore] [dcos] [--keep-lab]
+//   npx tsx tools/releases/record.ts COMMIT [surface] [plain] [recovery] [restore] [copies] [dcos] [--keep-lab]
 
 import { parseArgs } from 'node:util';
 import {
+  recordCopies,
   recordDcosRuns,
   recordPlainRuns,
   recordRecoveries,
@@ -13,7 +14,7 @@ import {
 import { optionsOf, recordSurface } from './record-surface.js';
 import { buildRelease } from './release.js';
 
-const allParts = ['surface', 'plain', 'recovery', 'restore', 'dcos'];
+const allParts = ['surface', 'plain', 'recovery', 'restore', 'copies', 'dcos'];
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: { 'keep-lab': { type: 'boolean', default: false } },
@@ -34,6 +35,8 @@ if (parts.includes('recovery') && optionsOf(release).includes('succession recove
   await recordRecoveries(release);
 if (parts.includes('restore') && optionsOf(release).includes('succession recover --from-file\n'))
   await recordRestore(release);
+if (parts.includes('copies') && optionsOf(release).includes('succession recover\n'))
+  await recordCopies(release, optionsOf(release).includes('succession apply --give-up-disk\n'));
 if (parts.includes('dcos')) {
   const ignore = optionsOf(release).includes('succession apply --ignore\n') ? '--ignore' : '--waive';
   await recordDcosRuns(release, ignore, values['keep-lab']);
