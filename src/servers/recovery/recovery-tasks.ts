@@ -22,7 +22,7 @@ import { compareDisks } from './source/compare-disks.js';
 import { copyData, diskWorkLimitMs } from './copy/copy-data.js';
 import { onEachHost, type RecoveryHosts, runOn } from './run-on-hosts.js';
 import { otherRecoveries, requestOf } from './alternative-commands.js';
-import { noteContainedDisks, type RunningDisks } from './note-kept-disks.js';
+import { recordRedundantDisksInZnode, type RunningDisks } from './record-redundant-disks.js';
 import { purgedSource } from './source/purged-source.js';
 import type { RecoveryDriver, RecoveryContext, DriverTask } from './recovery-driver.js';
 import { leadersAmong } from './preflight/survey-result.js';
@@ -129,7 +129,11 @@ function releaseHostsTask(job: RecoveryJob, disks: RunningDisks | undefined): Ta
   return changeTask(job, 'release-hosts', 'remove the mark of the recovery from the hosts', async (work) => {
     const { run, signal } = work.context;
     if (disks !== undefined && !isFromThePast(source))
-      await noteContainedDisks(disks, { run, holders: survivors, members: addressesIn(plan.to) }, signal);
+      await recordRedundantDisksInZnode(
+        disks,
+        { run, holders: survivors, members: addressesIn(plan.to) },
+        signal,
+      );
     return driver.release(work);
   });
 }

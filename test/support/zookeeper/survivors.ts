@@ -42,7 +42,7 @@ export function survivorsWith(hosts: Readonly<Record<string, Survivor>>): Promis
       isRestorable: true,
       givenUp: host.givenUp ?? null,
     }));
-    return { ...host, address, names, disk: memoryDisk(address, host.files, backups) };
+    return { ...host, address, disk: memoryDisk(address, host.files, backups) };
   });
   standInDisks(
     Object.fromEntries(
@@ -55,7 +55,7 @@ export function survivorsWith(hosts: Readonly<Record<string, Survivor>>): Promis
     ),
   );
   return Promise.all(
-    all.map(async ({ address, disk, names, mode = null, replacedBy = '', isSilent }) => {
+    all.map(async ({ address, disk, mode = null, replacedBy = '', isSilent }) => {
       const content = await readDisk(disk, { transfer: 'as-needed' });
       assert(content.kind === 'read');
       return {
@@ -63,7 +63,7 @@ export function survivorsWith(hosts: Readonly<Record<string, Survivor>>): Promis
         view: knownServer(recoveryHosts.cluster, address),
         service: serviceOf(address, mode),
         content: { ...content, at: isSilent === true ? silentDisk(disk) : disk },
-        place: { backup: names, replacedBy },
+        place: { replacedBy },
       } as unknown as AnsweringHost;
     }),
   );

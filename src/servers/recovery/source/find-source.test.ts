@@ -52,7 +52,10 @@ async function choice(
   if (found.kind === 'refused') return 'refused';
   const place = 'host' in found.source ? ` ${found.source.host}` : '';
   const passed = found.passedOver.map(({ host, backup }) => `, without ${backup ?? host}`);
-  return `${found.source.kind}${place} ${found.source.last.zxid}${passed.join('')}`;
+  const unread = found.notes.some((note) => note.includes("its files can't be read"))
+    ? ', and names an unread one'
+    : '';
+  return `${found.source.kind}${place} ${found.source.last.zxid}${passed.join('')}${unread}`;
 }
 
 const withGap = without(standalone, 'snapshot.192', 'snapshot.13e', 'log.ec');
@@ -200,7 +203,7 @@ test('an observer is no part of the quorum of whole disks that makes missing log
 const holding = (...backups: (Files | null)[]) => backups.map((r1) => ({ files: {}, backups: { r1 } }));
 
 test.each<[string, (Files | null)[], WantedSource, string]>([
-  ['the best one', [early, lost, null], backupOf(), 'backup zk2 0x10000000c'],
+  ['the best one', [early, lost, null], backupOf(), 'backup zk2 0x10000000c, and names an unread one'],
   ['the named one', [early, lost], backupOf('zk1'), 'backup zk1 0x100000007'],
   ['none of two histories', [lost, anew], backupOf(), 'refused'],
   ['no moment of two histories', [lost, anew], { ...backupOf(), ...before('0x100000003') }, 'refused'],

@@ -11,6 +11,7 @@ import { openLocalBackup } from '../../backup/open/local-backup.js';
 import { strayRemedy } from '../../storage/disk/disk-content.js';
 import { checkLocalBackup } from './check-local-backup.js';
 import { type FoundSource, type SourceCandidate, findPointInTime } from './find-point-in-time.js';
+import { notContained } from '../../storage/history/comparison-result.js';
 import type { AnsweringHost } from '../preflight/host-state.js';
 import { whyUnloadable } from '../preflight/later-version.js';
 import { recoverCommandLine, type WantedSource, beforeZxid } from '../recovery-request.js';
@@ -344,7 +345,18 @@ async function findBackup(
   );
   if (best !== undefined) {
     const peers = read.filter((other) => other !== best && other.highestEpoch === best.highestEpoch);
-    return [{ ...candidate(best), compared }, ...peers.map(candidate)];
+    const unread = readings.flatMap(({ address, reading }) =>
+      reading.kind === 'read'
+        ? []
+        : [
+            {
+              ...notContained('unread', `its files can't be read: ${reading.reason}`),
+              host: address,
+              backup: run,
+            },
+          ],
+    );
+    return [{ ...candidate(best), compared: [...compared, ...unread] }, ...peers.map(candidate)];
   }
   if (choice.kind !== 'in-doubt')
     return sourceRefusal(

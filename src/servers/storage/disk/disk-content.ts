@@ -193,12 +193,12 @@ function damageOf(evidence: Evidence): Damage | null {
     return damage(flaw.kind === 'cut' ? 'short' : 'gap', flaw.words, lacking ?? unknown);
   }
   if (lacking !== undefined) return damage('short', cause, lacking);
-  const doubt = formatDiskDoubt(evidence);
+  const doubt = doubtAboutValidFiles(evidence);
   return doubt === null ? null : damage('unproved', doubt);
 }
 
 /** Why valid files can still lack transactions. */
-function formatDiskDoubt(evidence: Evidence): string | null {
+function doubtAboutValidFiles(evidence: Evidence): string | null {
   const { start, chain } = evidence;
   const strays = laterStrays(evidence);
   if (strays.length > 0) return formatStrayFile(strays);

@@ -23,7 +23,7 @@ interface KeptDisks {
 }
 
 /** Never throws because of a host. If it fails, the logs must answer later. */
-export function noteContainedDisks(
+export function recordRedundantDisksInZnode(
   disks: RunningDisks,
   { run, holders, members }: KeptDisks,
   stop: AbortSignal,
