@@ -19,6 +19,8 @@ export interface ZnodeStat {
 export interface StoredZnode {
   readonly path: string;
   readonly data: Buffer;
+  /** Its client has written null, which other clients can tell from an empty value. */
+  readonly isNull: boolean;
   readonly aclKey: bigint;
   readonly stat: ZnodeStat;
 }
@@ -94,6 +96,7 @@ function visitHeld(window: ByteWindow, visitor: SnapshotVisitor): number {
     visitor.znode({
       path,
       data: bytes.subarray(at + pathEnd + 4, place),
+      isNull: bytes.readInt32BE(at + pathEnd) < 0,
       aclKey: bytes.readBigInt64BE(place),
       stat: statIn(new DataView(bytes.buffer, bytes.byteOffset + place + 8)),
     });

@@ -26,18 +26,22 @@ export interface AclEntry {
   readonly id: string;
 }
 
-/** One write of a transaction. `data` and `acl` are parts of its bytes: see {@link aclIn}. */
+/** `ZooDefs.Ids.OPEN_ACL_UNSAFE`. */
+export const openAcl: readonly AclEntry[] = [{ permissions: 31, scheme: 'world', id: 'anyone' }];
+
+/** One write of a transaction. `data` and `acl` are parts of its bytes: see {@link aclIn}. `isNull`: as in `StoredZnode`. */
 export type Operation = { readonly type: number; readonly path: string } & (
   | {
       readonly kind: 'create';
       readonly data: Buffer;
+      readonly isNull: boolean;
       readonly acl: Buffer;
       /** A number is a time to live, in ms. */
       readonly life: 'persistent' | 'ephemeral' | 'container' | bigint;
       readonly parentCversion: number;
     }
   | { readonly kind: 'delete' }
-  | { readonly kind: 'setData'; readonly data: Buffer; readonly version: number }
+  | { readonly kind: 'setData'; readonly data: Buffer; readonly isNull: boolean; readonly version: number }
   | { readonly kind: 'setAcl'; readonly acl: Buffer; readonly version: number }
 );
 
@@ -65,6 +69,10 @@ class Fields {
   buffer(): Buffer {
     const length = Math.max(0, this.int());
     return this.#bytes.subarray(this.at, (this.at += length));
+  }
+
+  isNullNext(): boolean {
+    return this.#bytes.readInt32BE(this.at) < 0;
   }
 
   /** The root is the empty path, as in a snapshot. */
@@ -104,21 +112,24 @@ function operationsOf(type: number, body: Fields): readonly Operation[] {
   switch (type) {
     case transactionTypes.create:
     case transactionTypes.create2: {
-      const [path, data, acl] = [body.path(), body.buffer(), body.acl()];
+      const [path, isNull, data, acl] = [body.path(), body.isNullNext(), body.buffer(), body.acl()];
       const life = body.flag() ? 'ephemeral' : 'persistent';
-      return [{ kind: 'create', type, path, data, acl, life, parentCversion: body.int() }];
+      return [{ kind: 'create', type, path, data, isNull, acl, life, parentCversion: body.int() }];
     }
     case transactionTypes.createContainer:
     case transactionTypes.createTtl: {
-      const [path, data, acl, parentCversion] = [body.path(), body.buffer(), body.acl(), body.int()];
+      const [path, isNull, data, acl] = [body.path(), body.isNullNext(), body.buffer(), body.acl()];
+      const parentCversion = body.int();
       const life = type === transactionTypes.createTtl ? body.long() : 'container';
-      return [{ kind: 'create', type, path, data, acl, life, parentCversion }];
+      return [{ kind: 'create', type, path, data, isNull, acl, life, parentCversion }];
     }
     case transactionTypes.delete:
     case transactionTypes.deleteContainer:
       return [{ kind: 'delete', type, path: body.path() }];
-    case transactionTypes.setData:
-      return [{ kind: 'setData', type, path: body.path(), data: body.buffer(), version: body.int() }];
+    case transactionTypes.setData: {
+      const [path, isNull, data] = [body.path(), body.isNullNext(), body.buffer()];
+      return [{ kind: 'setData', type, path, data, isNull, version: body.int() }];
+    }
     case transactionTypes.setAcl:
       return [{ kind: 'setAcl', type, path: body.path(), acl: body.acl(), version: body.int() }];
     case transactionTypes.multi: {

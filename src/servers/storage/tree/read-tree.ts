@@ -1,14 +1,14 @@
 // Finds out which tree a server gets from a snapshot and its logs. Read-only.
 //
 // Each file is read once: first the logs, and then the snapshot. The memory grows with the znodes that the logs change,
-// and not with the snapshot. No value of a znode leaves this folder.
+// and not with the snapshot. It gives no value of a znode: read-znodes.ts does.
 
 import type { DiskFile, DiskFiles } from '../disk/disk-files.js';
 import { ByteWindow, FormatError } from '../formats/byte-window.js';
 import { forEachRecord } from '../formats/log-format.js';
 import { type SnapshotParts, snapshotParts, uncompressed } from '../formats/snapshot-format.js';
 import { type SnapshotVisitor, visitSnapshot } from '../formats/snapshot-tree.js';
-import { type AclEntry, aclIn } from '../formats/transaction-format.js';
+import { type AclEntry, aclIn, openAcl } from '../formats/transaction-format.js';
 import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
 import type { FilePart } from '../disk/transaction-chain.js';
 import type { HeapPeaks } from './heap-use.js';
@@ -52,8 +52,6 @@ export interface Tree {
 export function ephemeralCount({ ofKind }: Tree): number {
   return (ofKind.get('session') ?? 0) + (ofKind.get('session-255') ?? 0);
 }
-
-const openAcl: readonly AclEntry[] = [{ permissions: 31, scheme: 'world', id: 'anyone' }];
 
 /** For a caller that has the bytes anyway. Its methods throw {@link FormatError} for files that it does not understand. */
 export class TreeReader {
@@ -99,7 +97,7 @@ export class TreeReader {
         acls.set(path, logged.acls.get(path) ?? (list === undefined ? openAcl : aclIn(list)));
       },
     };
-    const parts = await (snapshot === null ? visitEmptyTree(visitor) : visitFile(snapshot, visitor));
+    const parts = await (snapshot === null ? visitEmptyTree(visitor) : visitSnapshotFile(snapshot, visitor));
     if (onPath) for (const [path, { kind }] of logged.znodes) if (kind === 'created') onPath(path);
     return {
       kind: 'tree',
@@ -143,7 +141,7 @@ export async function readTree(
   }
 }
 
-async function visitFile(
+export async function visitSnapshotFile(
   { name, chunks }: { readonly name: string; readonly chunks: AsyncIterable<Buffer> },
   visitor: SnapshotVisitor,
 ): Promise<SnapshotParts> {
@@ -157,10 +155,10 @@ async function visitFile(
 }
 
 /** The znodes of a new `DataTree` of 3.4. Later versions begin with a snapshot. */
-function visitEmptyTree({ znode }: SnapshotVisitor): Promise<SnapshotParts> {
+export function visitEmptyTree({ znode }: SnapshotVisitor): Promise<SnapshotParts> {
   const zxids = { czxid: 0n, mzxid: 0n, pzxid: 0n, ctime: 0n, mtime: 0n };
   const stat = { ...zxids, version: 0, cversion: 0, aversion: 0, ephemeralOwner: 0n };
   for (const path of ['', '/zookeeper', '/zookeeper/quota'])
-    znode({ path, data: Buffer.alloc(0), aclKey: -1n, stat });
+    znode({ path, data: Buffer.alloc(0), isNull: false, aclKey: -1n, stat });
   return Promise.resolve({ hasDigest: false, hasLastZxid: false });
 }

@@ -10,7 +10,7 @@ import { valueCrc, znodeDigest } from './znode-digest.js';
 export type OwnerKind = 'container' | 'ttl' | 'ttl-3.5.3' | 'session' | 'session-255';
 
 /** `EphemeralType.get`. The id of a session has its server's id in the first byte, and then a time. */
-function ownerKind(owner: bigint): OwnerKind {
+export function ownerKind(owner: bigint): OwnerKind {
   if (owner === containerOwner) return 'container';
   if (owner >> 40n === ttlOwnerBits >> 40n) return 'ttl';
   if (owner >> 40n === containerOwner >> 40n) return 'ttl-3.5.3';
