@@ -21,6 +21,7 @@ export { listBackups, type ListBackupsOptions, type ListBackupsOutcome } from '.
 export type { BackupList, ListedBackup } from './output/recovery/backup-list.js';
 export { backup, type BackupOptions, type BackupOutcome } from './operations/backup.js';
 export { plan, type PlanOptions, type PlanOutcome } from './operations/plan.js';
+export { restore, type RestoreOptions, type RestoreOutcome } from './operations/restore.js';
 export { recover, type RecoverOptions, type RecoverOutcome } from './operations/recover.js';
 export { rehearse, type RehearseOptions, type RehearseOutcome } from './operations/rehearse.js';
 export { resume, type ResumeOptions, type ResumeOutcome, rollback } from './operations/resume.js';

@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import { visible } from '../model/visible.js';
 import { badInput } from '../operations/problem.js';
 import { EnvironmentCommand } from './options/environment-command.js';
-import { refuseStrayHosts, refuseYesForRecovery } from './options/meant-command.js';
+import { refuseRestoreOfAll, refuseStrayHosts, refuseYesForRecovery } from './options/meant-command.js';
 import {
   commandContext,
   type Program,
@@ -27,6 +27,7 @@ const summaries = {
   rollback: 'Undo the current stage of a run',
   backup: 'Copy the data of the ensemble into an archive',
   backups: 'List or delete the backups and kept disks on the hosts',
+  restore: 'Put deleted znodes back while the ensemble serves',
   recover: 'Recover a lost quorum, or restore a backup',
   approve: 'Approve or reject what a run waits for',
   watch: 'Show a run or a plan in the browser',
@@ -53,6 +54,7 @@ const loaders: Readonly<Record<string, LoadCommand>> = {
   rollback: async () => (await import('./commands/resume.js')).rollbackCommand,
   backup: async () => (await import('./commands/backup.js')).backupCommand,
   backups: async () => (await import('./commands/backups.js')).backupsCommand,
+  restore: async () => (await import('./commands/restore.js')).restoreCommand,
   recover: async () => (await import('./commands/recover.js')).recoverCommand,
   approve: async () => (await import('./commands/approve.js')).approveCommand,
   watch: async () => (await import('./commands/watch.js')).watchCommand,
@@ -146,6 +148,7 @@ export async function buildProgram(
         '  Choose text, json, markdown or html.',
       );
     refuseStrayHosts(command, program.args.slice(1));
+    refuseRestoreOfAll(command, program.args.slice(1));
     refuseYesForRecovery(command, program.args.slice(1));
   });
   return prepare(program);

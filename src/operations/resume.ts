@@ -35,6 +35,8 @@ import { resumeRecovery, rollbackRecovery } from '../engine/recovery/recovery-li
 import { recoveryOf } from '../planner/recovery/recovery-plan.js';
 import { machinesNow } from '../engine/journal/moves.js';
 import { givenUpDisksIn } from './planning/given-up-disks.js';
+import { resumeRestore, rollbackRestore } from '../engine/restore/restore-lifecycle.js';
+import type { Plan } from '../planner/plan.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -104,6 +106,11 @@ async function continueRun(
       `Run ${folder.run} is a recovery, which can't go on without one of its hosts.`,
       '  Run `succession recover` again, with --gone for each lost host. It replaces this run.',
     );
+  if (state.plan.restore !== undefined && request.down.length + request.gone.length > 0)
+    throw badInput(
+      `Run ${folder.run} is a restore, which needs only a quorum.`,
+      '  Leave out --down and --gone.',
+    );
   // Another `--home` would not help: no other folder has this run.
   const remedy = '  Make room on that disk, or make the folder writable. Then repeat the command.';
   makeStateFolder(folder.path, (fault) => new ProblemError({ kind: 'interrupted', lines: [fault, remedy] }));
@@ -123,8 +130,7 @@ async function continueRun(
     if (losses.kind !== 'agreed') return { ...losses, run: folder.run };
     await saveRecipients(folder, request);
     const { plan, settings, observers } = losses.state;
-    const [onResume, onRollback] = isRecovery ? [resumeRecovery, rollbackRecovery] : [resumeRun, rollbackRun];
-    const work = direction === 'resume' ? onResume : onRollback;
+    const work = lifecycleOf(plan)[direction];
     const end = await driveRun(
       context,
       {
@@ -144,4 +150,11 @@ async function continueRun(
   } finally {
     ownership?.release();
   }
+}
+
+function lifecycleOf(plan: Plan): Readonly<Record<RunDirection, typeof resumeRun>> {
+  if (plan.restore !== undefined) return { resume: resumeRestore, rollback: rollbackRestore };
+  return recoveryOf(plan) === null
+    ? { resume: resumeRun, rollback: rollbackRun }
+    : { resume: resumeRecovery, rollback: rollbackRecovery };
 }

@@ -7,15 +7,16 @@ import { recoveryOf } from './recovery/recovery-plan.js';
 /**
  * `gone`: a member that the plan assumes lost can return. `outage`: the service stops during this number of
  * steps. `full-stop`: the run can stop every server at once. `no-faults`: the proof assumes that no server
- * fails. `recovery`: all servers stop, and writes can be lost.
+ * fails. `recovery`: all servers stop, and writes can be lost. `restore`: the run writes znodes of applications.
  */
 export type ConfirmedRisk =
   | { readonly kind: 'gone'; readonly addresses: readonly Address[] }
   | { readonly kind: 'outage'; readonly steps: number }
-  | { readonly kind: 'full-stop' | 'no-faults' | 'recovery' };
+  | { readonly kind: 'full-stop' | 'no-faults' | 'recovery' | 'restore' };
 
 /** In the order in which `apply` asks. Empty: `--yes` is enough. */
-export function confirmedRisks({ gone, stages, proof }: Plan): readonly ConfirmedRisk[] {
+export function confirmedRisks({ gone, stages, proof, restore }: Plan): readonly ConfirmedRisk[] {
+  if (restore !== undefined) return [{ kind: 'restore' }];
   if (recoveryOf({ stages }) !== null) return [{ kind: 'recovery' }];
   const service = serviceRisk(stages, proof);
   return [

@@ -19,7 +19,7 @@ import {
 type VersionIn<Schema> = Schema extends `succession.plan/${infer Version extends number}` ? Version : never;
 type FormatVersion = VersionIn<Plan['schema']>;
 
-type Content = Pick<Plan, 'platform' | 'zookeeper' | 'gone' | 'halfDone' | 'stages'>;
+type Content = Pick<Plan, 'platform' | 'zookeeper' | 'gone' | 'halfDone' | 'stages' | 'restore'>;
 
 interface Feature {
   readonly version: FormatVersion;
@@ -78,6 +78,8 @@ const features: readonly Feature[] = [
     name: 'a restart of all servers at once',
     isIn: ({ stages }) => stages.some(({ kind, fullStop }) => kind === 'restart' && fullStop),
   },
+  // An earlier release would finish it without a write.
+  { version: 10, name: '`restore`', isIn: ({ restore }) => restore !== undefined },
 ];
 
 /** The plan in the oldest version that has all its features. */

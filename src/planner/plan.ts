@@ -6,6 +6,7 @@ import { plannedTasksSchema } from './planned-tasks.js';
 import { isPlatform, registeredPlatforms } from './platform-traits.js';
 import { recoverySchema } from './recovery/recovery.js';
 import { moveSchema } from './work/move.js';
+import { restoreSchema } from './restore/restore.js';
 
 const address = z.string().min(1);
 const addresses = z.array(address).readonly();
@@ -336,6 +337,8 @@ export const planSchema = z.object({
   /** Members that recent runs have added. Clients may not know them yet. Absent: none. */
   recentMembers: z.array(address).readonly().optional(),
   stages: z.array(stageSchema).readonly(),
+  /** What `succession restore` writes. Such a plan has no stages, and the version 10. */
+  restore: restoreSchema.optional(),
   /** Absent if the platform has no tasks around the stages, or the plan was made without a cluster file. */
   plannedTasks: plannedTasksSchema.optional(),
   /** The length of the soak that the operator chose with `--soak`. Absent: the cluster file decides. */

@@ -22,6 +22,8 @@ const summarySchema = z.object({
   purpose: z.string(),
   /** True if the run is a recovery, or the rehearsal of one. */
   isRecovery: z.boolean().optional(),
+  /** Absent: the run is no restore. */
+  isRestore: z.literal(true).optional(),
   cluster: z.string(),
   stages: z.string(),
 });
@@ -64,10 +66,16 @@ async function list(context: CommandContext): Promise<void> {
   const older = runs.length - shown.length;
   const newest = runs.findLast(({ status, purpose }) => openStates.includes(status) && purpose === 'apply');
   const open = newest === undefined ? null : await readOpenRun(context.home, newest.run);
-  const rows = shown.map(({ run, status, purpose, isRecovery, cluster, stages }) => [
+  const rows = shown.map(({ run, status, purpose, isRecovery, isRestore, cluster, stages }) => [
     run,
     status,
-    isRecovery === true ? (purpose === 'apply' ? 'recovery' : `${purpose} of a recovery`) : purpose,
+    isRecovery === true
+      ? purpose === 'apply'
+        ? 'recovery'
+        : `${purpose} of a recovery`
+      : isRestore === true
+        ? 'restore'
+        : purpose,
     cluster,
     stages,
   ]);
@@ -97,6 +105,7 @@ async function summary(home: string, run: string): Promise<z.infer<typeof summar
     status: isInterrupted ? 'interrupted' : status,
     purpose,
     ...(recoveryOf(plan) === null ? {} : { isRecovery: true }),
+    ...(plan.restore === undefined ? {} : { isRestore: true }),
     cluster,
     stages: `${done} of ${plan.stages.length}`,
   };

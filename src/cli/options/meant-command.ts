@@ -1,6 +1,6 @@
 // Answers command lines that people try first with the command that they mean. It never runs that command.
 
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
 import { listItems } from '../../model/address-sets/list-items.js';
 import { shellWord } from '../../model/shell-word.js';
@@ -25,7 +25,6 @@ const meantCommands: ReadonlyMap<string, (operands: Words) => Words> = new Map([
   ['restart', withAll('--restart')],
   ['reboot', withAll('--reboot')],
   ['upgrade', (words) => ['apply', '--upgrade-to', release(words.find((word) => word !== 'to'))]],
-  ['restore', ([file = 'FILE']) => ['recover', '--from-file', file]],
   ['version', () => ['--version']],
 ]);
 
@@ -56,9 +55,7 @@ function operandsOf(words: Words): Words {
 /** Throws bad input with the command that is meant, if `words` start with a word such as `replace`. */
 export function refuseGuessedCommand([name = '', ...rest]: Words): void {
   const operands = operandsOf(rest);
-  const namesSource =
-    name === 'restore' && operands.length === 0 && rest.some((word) => /^--(?:from|before)/.test(word));
-  const meant = namesSource ? ['recover'] : meantCommands.get(name)?.(operands);
+  const meant = meantCommands.get(name)?.(operands);
   if (meant === undefined) return;
   const options = rest.slice(operands.length);
   const isChange = meant[0] === 'apply';
@@ -115,12 +112,47 @@ function statusOfHosts(words: Words): Error {
       );
 }
 
-/** Throws bad input for `recover --yes`. `words`: all that follow the name of `command`. */
+/**
+ * Throws bad input with the command of `recover`, if `restore` gets no path of a znode, or an archive in its place.
+ * `words`: all that follow the name of `command`.
+ */
+export function refuseRestoreOfAll(command: Command, words: Words): void {
+  if (command.name() !== 'restore' || words.includes('--help') || words.includes('-h')) return;
+  const takesValue = (flag = ''): boolean =>
+    command.options.some(({ long, required }) => long === flag && required);
+  const index = words.findIndex((word, at) => !word.startsWith('-') && !takesValue(words[at - 1]));
+  const [operand, options] = [words[index], words.filter((_, at) => at !== index)];
+  const namesSource = options.some((word) => /^--(?:from|before)/.test(word));
+  // Options that only `restore` has, or another source, show that a znode is meant.
+  const isZnodeMeant = options.some((word) => /^--(?:from|to\b|overwrite)/.test(word));
+  if (operand !== undefined && (isZnodeMeant || !isArchive(operand))) return;
+  const source = operand === undefined && namesSource ? [] : ['--from-file', operand ?? 'FILE'];
+  throw badInput(
+    `\`restore\` takes the path of a znode, such as /app. To give all servers the whole tree of a backup, use:`,
+    `  ${shown(['recover', ...source, ...options])}`,
+    ...(operand?.startsWith('/') === true
+      ? [`If ${visible(operand)} is a znode, end its path with a slash.`]
+      : []),
+  );
+}
+
+function isArchive(word: string): boolean {
+  if (!word.startsWith('/')) return true;
+  if (/\.(?:tar|tgz|gz|zip|xz|zst|bz2)$|\/(?:version-2|snapshot\.[\da-f]+(?:\.snappy)?)$/.test(word))
+    return true;
+  return (
+    !word.endsWith('/') && existsSync(word) && (statSync(word).isFile() || existsSync(`${word}/version-2`))
+  );
+}
+
+/** Throws bad input for `recover --yes` and `restore --yes`. `words`: all that follow the name of `command`. */
 export function refuseYesForRecovery(command: Command, words: Words): void {
   const others = words.filter((word) => word !== '--yes' && word !== '-y');
-  if (command.name() !== 'recover' || others.length === words.length) return;
+  const name = command.name();
+  if ((name !== 'recover' && name !== 'restore') || others.length === words.length) return;
+  const reason = name === 'recover' ? 'writes can be lost' : 'it writes the znodes of applications';
   throw badInput(
-    '`recover` has no --yes, because writes can be lost. Confirm with the `name` in the cluster file:',
-    `  ${shown(['recover', ...others, ...(others.includes('--confirm') ? [] : ['--confirm', 'NAME'])])}`,
+    `\`${name}\` has no --yes, because ${reason}. Confirm with the \`name\` in the cluster file:`,
+    `  ${shown([name, ...others, ...(others.includes('--confirm') ? [] : ['--confirm', 'NAME'])])}`,
   );
 }

@@ -42,6 +42,7 @@ const withClusterFile: readonly string[] = [
   'backup',
   'plan',
   'recover',
+  'restore',
   'status',
 ];
 

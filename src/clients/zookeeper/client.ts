@@ -1,6 +1,6 @@
 // Operations on nodes. All functions reject with a `ZooKeeperError`. After `CONNECTIONLOSS` their outcome is unknown.
 
-import { encodeBytes, encodeInt, encodeText, noFlag as noWatch } from './jute.js';
+import { encodeBytes, encodeInt, encodeText, type JuteReader, noFlag as noWatch } from './jute.js';
 import type { Connection, Reply } from './connection.js';
 import { hasCode } from './error.js';
 
@@ -12,13 +12,31 @@ const operations = {
   getData: 4,
   setData: 5,
   getAcl: 6,
+  setAcl: 7,
   getChildren: 8,
   sync: 9,
   getChildren2: 12,
 } as const;
 const anyVersion = -1;
+
+/** `permissions`: the bits of `ZooDefs.Perms`. */
+export type NodeAcl = readonly {
+  readonly permissions: number;
+  readonly scheme: string;
+  readonly id: string;
+}[];
+
+export function encodeAcl(acl: NodeAcl): Buffer {
+  const entries = acl.flatMap(({ permissions, scheme, id }) => [
+    encodeInt(permissions),
+    encodeText(scheme),
+    encodeText(id),
+  ]);
+  return Buffer.concat([encodeInt(acl.length), ...entries]);
+}
+
 /** One entry, every permission, scheme `world`, id `anyone`: ZooKeeper's own `OPEN_ACL_UNSAFE`. */
-const openToAll = Buffer.concat([encodeInt(1), encodeInt(31), encodeText('world'), encodeText('anyone')]);
+const openToAll = encodeAcl([{ permissions: 31, scheme: 'world', id: 'anyone' }]);
 
 /** `CreateMode`. ZooKeeper deletes an ephemeral node with its session, and appends a number to the name of a sequential one. */
 export type Lifetime = 'persistent' | 'ephemeral' | 'ephemeral-sequential';
@@ -64,17 +82,72 @@ export function readNode(connection: Connection, path: string): Promise<Reply<Bu
 }
 
 /** Reads the node's access list. From 3.4.14 on, that needs the right `r` or `a`. */
-export function readAcl(
+export function readAcl(connection: Connection, path: string): Promise<Reply<NodeAcl>> {
+  return connection.request(operations.getAcl, [encodeText(path)], `ACL of ${path}`, aclOfAnswer);
+}
+
+/** Like {@link readAcl}, with the version of the access list. */
+export async function readAclVersion(
   connection: Connection,
   path: string,
-): Promise<Reply<readonly { readonly permissions: number; readonly scheme: string; readonly id: string }[]>> {
-  return connection.request(operations.getAcl, [encodeText(path)], `ACL of ${path}`, (answer) => {
-    // The reader fails at the end of the answer, whatever the count says.
-    const entries = [];
-    for (let left = answer.readInt(); left > 0; left -= 1)
-      entries.push({ permissions: answer.readInt(), scheme: answer.readText(), id: answer.readText() });
-    return entries;
+): Promise<{ readonly acl: NodeAcl; readonly version: number }> {
+  const decode = (answer: JuteReader) => ({
+    acl: aclOfAnswer(answer),
+    version: statOfAnswer(answer).aversion,
   });
+  return (await connection.request(operations.getAcl, [encodeText(path)], `ACL of ${path}`, decode)).value;
+}
+
+/** Writes the node's access list if it still has this version. Otherwise rejects with `BADVERSION`. */
+export function replaceAcl(
+  connection: Connection,
+  path: string,
+  acl: NodeAcl,
+  version: number,
+): Promise<Reply<null>> {
+  const body = [encodeText(path), encodeAcl(acl), encodeInt(version)];
+  return connection.request(operations.setAcl, body, `set ACL of ${path}`, () => null);
+}
+
+function aclOfAnswer(answer: JuteReader): NodeAcl {
+  // The reader fails at the end of the answer, whatever the count says.
+  const entries = [];
+  for (let left = answer.readInt(); left > 0; left -= 1)
+    entries.push({ permissions: answer.readInt(), scheme: answer.readText(), id: answer.readText() });
+  return entries;
+}
+
+/** `org.apache.zookeeper.data.Stat`. */
+function statOfAnswer(answer: JuteReader) {
+  const [, mzxid] = [answer.readLong(), answer.readLong(), answer.readLong(), answer.readLong()];
+  const [version, cversion, aversion] = [answer.readInt(), answer.readInt(), answer.readInt()];
+  const [owner, , children] = [answer.readLong(), answer.readInt(), answer.readInt()];
+  return { mzxid, version, cversion, aversion, owner, children };
+}
+
+/** `mzxid`: the transaction that has last set `value`. `counter`: the number that the next sequential child gets. */
+export interface WholeNode {
+  readonly value: Buffer | null;
+  readonly version: number;
+  readonly counter: number;
+  readonly mzxid: bigint;
+  readonly isEphemeral: boolean;
+}
+
+export async function readWholeNode(connection: Connection, path: string): Promise<WholeNode> {
+  const reply = await connection.request(
+    operations.getData,
+    [encodeText(path), noWatch],
+    `get ${path}`,
+    (answer) => {
+      const data = answer.readBytesOrNull();
+      const { mzxid, version, cversion, owner, children } = statOfAnswer(answer);
+      // A server shows twice the counter, less the children, in 32 bits (`DataNode.copyStat`).
+      const counter = (cversion + children) >>> 1;
+      return { value: data && Buffer.from(data), version, counter, mzxid, isEphemeral: owner !== 0n };
+    },
+  );
+  return reply.value;
 }
 
 /** Reads the node's data with their version, which each change increments. */

@@ -51,6 +51,10 @@ export class JuteReader {
     this.#bytes = bytes;
   }
 
+  readFlag(): boolean {
+    return this.#bytes[this.#advance(1)] !== 0;
+  }
+
   readInt(): number {
     return this.#bytes.readInt32BE(this.#advance(4));
   }
@@ -61,7 +65,12 @@ export class JuteReader {
 
   /** The bytes; none for a null buffer, which the wire writes as length -1. */
   readBytes(): Buffer {
-    const length = Math.max(0, this.readInt());
+    return this.readBytesOrNull() ?? Buffer.alloc(0);
+  }
+
+  readBytesOrNull(): Buffer | null {
+    const length = this.readInt();
+    if (length < 0) return null;
     const start = this.#advance(length);
     return this.#bytes.subarray(start, start + length);
   }

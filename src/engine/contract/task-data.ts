@@ -10,6 +10,7 @@ import {
   recoveryChoiceSchema,
 } from '../../planner/recovery/recovery.js';
 import { mesosLogFateSchema } from '../../planner/recovery/mesos-logs.js';
+import { restoredZnodesSchema } from '../../planner/restore/restore.js';
 
 const address = z.string().min(1);
 const count = z.int().min(0);
@@ -107,6 +108,10 @@ export const taskOutputsSchema = z.object({
   connectionString: z.string().optional(),
   /** What a recovery has compared after the start of the servers. */
   dataComparison: dataComparisonSchema.optional(),
+  /** What a restore has written. */
+  restored: restoredZnodesSchema.optional(),
+  /** The command that brings back the values which a restore overwrites. */
+  restoreWayBack: z.string().optional(),
 });
 
 export type TaskOutputs = z.infer<typeof taskOutputsSchema>;

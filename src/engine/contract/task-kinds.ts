@@ -28,6 +28,8 @@ export const taskKinds = [
   'start-all',
   'compare-data',
   'release-hosts',
+  // Only a restore has this.
+  'restore-znodes',
 ] as const;
 
 export type TaskKind = (typeof taskKinds)[number];
@@ -84,4 +86,5 @@ export const taskTraits: Readonly<Record<TaskKind, TaskTraits>> = {
   'start-all': { estimateMs: 4000 },
   'compare-data': { estimateMs: 2000, ignorable: true },
   'release-hosts': { estimateMs: 1000 },
+  'restore-znodes': { estimateMs: 1000 },
 };

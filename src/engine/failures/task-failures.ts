@@ -158,4 +158,16 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
     remedy: ['Correct the cause of the failed condition.', 'Resume. The soak continues.'],
   },
   ...recoveryFailures,
+  'restore-znodes': {
+    meaning:
+      'A restore does not begin, or has not written all its znodes. No server was stopped, and no znode was deleted.',
+    cause:
+      'The source lacks the path, our login lacks a right, a hard quota is too low, or no quorum serves.',
+    responsible: 'operator',
+    evidence: 'The znodes, and the answers of the servers.',
+    remedy: [
+      'Correct the cause. Then repeat the command, or resume if a run has begun.',
+      'If you can’t write there, restore to another path with `--to PATH`.',
+    ],
+  },
 };

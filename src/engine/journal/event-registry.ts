@@ -42,10 +42,12 @@ function operatorWords({ by, version, commit, force }: EventOf<'run-resumed' | '
 export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   'run-started': {
     level: 'info',
-    message: ({ purpose, run, cluster, plan }) =>
-      recoveryOf(plan) === null
+    message: ({ purpose, run, cluster, plan }) => {
+      if (plan.restore !== undefined) return `restore ${run} on ${cluster}`;
+      return recoveryOf(plan) === null
         ? `${purpose} ${run} on ${cluster}: ${countWords(plan.stages.length, 'stage')}`
-        : `${purpose === 'apply' ? 'recovery' : `${purpose} of a recovery`} ${run} on ${cluster}`,
+        : `${purpose === 'apply' ? 'recovery' : `${purpose} of a recovery`} ${run} on ${cluster}`;
+    },
   },
   'run-resumed': { level: 'info', message: (event) => `resumed by ${operatorWords(event)}` },
   'stage-started': {

@@ -14,6 +14,7 @@ import type { RunState } from '../journal/run-state.js';
 
 /** The refusal of a rollback, with the commands that undo what the finished run has done. */
 export function wayBack(state: RunState): Failure {
+  if (state.plan.restore !== undefined) return noWayBackFromRestore(state);
   const { run, plan, clusterFile } = state;
   // The former members of a recovery are lost, and must never return.
   const isRecovery = recoveryOf(plan) !== null;
@@ -45,6 +46,20 @@ export function wayBack(state: RunState): Failure {
       ...(isRecovery ? [] : oppositeChange(state, isUpgrade)),
       ...((outputsOf(state).backups ?? []).length > 0 ? [restore] : []),
     ],
+  };
+}
+
+/** Also for a restore that has not finished. */
+export function noWayBackFromRestore(state: RunState): Failure {
+  const { restoreWayBack: command } = outputsOf(state);
+  return {
+    code: 'no-way-back',
+    responsible: 'operator',
+    message: `run ${state.run} is a restore, which can't be rolled back`,
+    seen: ['clients can already use the znodes that it has created, so Succession deletes none'],
+    expected: 'a run that changes servers',
+    next: [],
+    commands: command === undefined ? [] : [{ command, purpose: 'bring the overwritten values back' }],
   };
 }
 

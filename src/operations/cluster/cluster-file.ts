@@ -89,7 +89,10 @@ export async function readClusterOfRun(
   const isSameCluster =
     original?.ok === true && original.value.members.every((member) => servers.includes(member));
   const described = valueOf(
-    await loadWithTimeout(copy, isSameCluster && recoveryOf(plan) !== null ? path : undefined),
+    await loadWithTimeout(
+      copy,
+      isSameCluster && (recoveryOf(plan) !== null || plan.restore !== undefined) ? path : undefined,
+    ),
   );
   return valueOf(await within(30_000, stop, (signal) => described.open(signal)));
 }

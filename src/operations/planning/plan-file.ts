@@ -53,6 +53,11 @@ export async function readInput(input: Input, remedy: string): Promise<string> {
 export async function parsePlanFile(input: Input): Promise<Plan> {
   const text = await readInput(input, 'Name a plan file from `succession plan --output json`.');
   const plan = planIn(text, inputName(input));
+  if (plan.restore !== undefined)
+    throw badInput(
+      `${inputName(input)} is the plan of a restore. It has no steps, and no values of znodes.`,
+      '  Run it with `succession restore` and the same options.',
+    );
   if (recoveryOf(plan) === null) return plan;
   throw badInput(
     `${inputName(input)} is the plan of a recovery. It has no steps, and depends on the disks at the moment it was made.`,

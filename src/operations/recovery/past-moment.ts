@@ -16,6 +16,16 @@ export function pastMomentOf(
   return zxid.success ? { kind: 'zxid', zxid: zxid.data } : timeOf(before.trim());
 }
 
+/** Gives a time without a day, such as `14:05`, the last day on which the clock of this machine has shown it. */
+export function withLastDay(typed: string, now: number): string {
+  const [, hours, minutes, seconds = '0'] = /^(\d\d?):(\d\d)(?::(\d\d))?$/.exec(typed.trim()) ?? [];
+  if (hours === undefined) return typed;
+  const onClock = now - offsetMsAt(now);
+  const sinceMidnightMs = ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000;
+  const day = new Date(onClock - (sinceMidnightMs > onClock % dayMs ? dayMs : 0));
+  return `${day.toISOString().slice(0, 10)} ${typed.trim()}`;
+}
+
 function deletionOf(typed: string): PastMoment {
   const names = typed.split('/').filter((name) => name !== '');
   if (!typed.startsWith('/') || names.length === 0)

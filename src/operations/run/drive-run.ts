@@ -33,6 +33,8 @@ import { startRecovery } from '../../engine/recovery/recovery-lifecycle.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { machinesNow } from '../../engine/journal/moves.js';
+import { startRestore } from '../../engine/restore/restore-lifecycle.js';
+import { restoreTasks } from '../../servers/restore/restore-tasks.js';
 
 interface LiveServers {
   readonly kind: 'live';
@@ -92,7 +94,8 @@ export async function beginRun(
     servers.kind === 'live'
       ? { cluster: servers.cluster.name, observers: servers.observers }
       : { cluster: 'simulated', simulation: servers.facts };
-  const start = recoveryOf(run.plan) === null ? startRun : startRecovery;
+  const ofServers = recoveryOf(run.plan) === null ? startRun : startRecovery;
+  const start = run.plan.restore === undefined ? ofServers : startRestore;
   return driveRun(context, run, async (ports) =>
     afterFirstEnd(await start(ports, { ...about, ...subject }), ports),
   );
@@ -137,7 +140,10 @@ function driveLive(
 ): Promise<LifecycleEnd> {
   const { folder, plan, choices, purpose, clusterFile } = run;
 
-  const runTasks = (choices.backup ? cluster : withoutBackup(cluster)).runTasks(plan, observers);
+  const runTasks =
+    plan.restore === undefined
+      ? (choices.backup ? cluster : withoutBackup(cluster)).runTasks(plan, observers)
+      : restoreTasks({ reach: cluster.reach, members: addressesIn(plan.from) }, plan.restore, folder.path);
   const probeSetup = { run: folder.run, ledgerFile: folder.ledger, ...choices.load };
   const measuring = { writeProbe: zookeeperWriteProbe(cluster.reach, probeSetup), now: () => Date.now() };
   return attached(context, run, measuring, cluster.notify, async (report) => {

@@ -80,7 +80,10 @@ export function liveFrame(
     ...weighed(6, gateLines(view, width, palette)),
     ...ensembleLines(view, width, palette),
     ...silenceLines(view, palette),
-    ...weighed(7, wrapped(writesWords(view.writeProbe), '  ', '', width)),
+    ...weighed(
+      7,
+      state.plan.restore === undefined ? wrapped(writesWords(view.writeProbe), '  ', '', width) : [],
+    ),
     ...mesosLines(view, width, palette),
     ...weighed(4, state.status === 'running' ? [palette.dim(interruptLine(view))] : []),
   ];
@@ -96,10 +99,13 @@ function interruptLine({ state, pausing }: LiveView): string {
 }
 
 function runHeadline({ state, now }: LiveView): string {
+  const soFar = `${duration(state.tookMs + Math.max(0, now - state.lastAt))} so far`;
+  // Its task shows how far it is.
+  if (state.plan.restore !== undefined) return `restore ${state.run} · ${soFar}`;
   const what = isRollback(state) ? 'rollback' : state.purpose;
   const rest = isOverdue(state, now) ? 'near the end' : `${aboutTime(remainingMs(state, now))} left`;
   const left = state.status === 'finished' ? '' : `, ${rest}`;
-  return `${what} ${state.run} · ${duration(state.tookMs + Math.max(0, now - state.lastAt))} so far${left}`;
+  return `${what} ${state.run} · ${soFar}${left}`;
 }
 
 function stepLines(

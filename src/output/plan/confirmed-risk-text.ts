@@ -12,6 +12,8 @@ export function confirmedRiskText(risk: ConfirmedRisk): string {
       return 'This plan lets the run stop every server at once.';
     case 'recovery':
       return 'This recovery stops every server and replaces its data. Acknowledged writes can be lost.';
+    case 'restore':
+      return 'This restore writes znodes that applications use, and they can react at once.';
     case 'no-faults':
       return 'This plan was proved for 0 faults: if a server fails during the run, writes can be lost.';
   }

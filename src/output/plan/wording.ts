@@ -24,9 +24,11 @@ import { gapTime } from './time-wording.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
 import { shownSetting } from '../../model/secrets.js';
+import { restoreWords } from '../../planner/restore/restore-plan.js';
 
 /** The whole change: `replace 5 of 5 masters`, `add 2 masters`, `rebuild 1 of 3 servers`, `add the observer zk5`. */
 export function changeWords(plan: NamedChange): string {
+  if (plan.restore !== undefined) return restoreWords(plan.restore);
   const { before, change, after } = partsOf(plan.stages);
   return [
     ...before.map(addedRestartWords),
@@ -39,7 +41,7 @@ function addedRestartWords(stage: Stage): string {
   return `restart ${formatList(rollingWorkOf(stage)?.servers ?? [])}`;
 }
 
-type NamedChange = Pick<Plan, 'platform' | 'from' | 'to' | 'stages' | 'observers'>;
+type NamedChange = Pick<Plan, 'platform' | 'from' | 'to' | 'stages' | 'observers' | 'restore'>;
 
 function requestedWords({ platform, from, to, stages, observers = noObservers }: NamedChange): string {
   const { memberNoun: noun } = traitsOf(platform);

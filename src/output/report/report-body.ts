@@ -86,6 +86,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     ...(settings.length === 0 ? {} : { settings }),
     ...(state.undoes === null ? {} : { undoes: state.undoes }),
     ...(recovery === null ? {} : { recovery }),
+    ...(planned.restore === undefined ? {} : { restore: planned.restore }),
     program: begun?.version ?? '',
     ...(begun?.commit === undefined ? {} : { commit: begun.commit }),
     by: state.by,

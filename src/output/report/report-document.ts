@@ -36,6 +36,7 @@ import { backupSection } from './backup-section.js';
 import { serverListSection } from './server-list-values.js';
 import { recoverySections } from '../recovery/recovery-report.js';
 import { connectionStringSection } from './client-facts.js';
+import { restoreSections } from '../restore/restore-document.js';
 
 /** Puts the journal, its state and the measured figures together. */
 export function buildReport(sources: ReportSources): RunReport {
@@ -66,10 +67,12 @@ export function reportDocument(
       ...failureSection(report),
       ...lostWritesSection(report),
       ...effectsSection(report),
-      ...hostsSection(report),
+      ...(report.restore === undefined
+        ? hostsSection(report)
+        : restoreSections(report, report.restore, extent)),
       ...recoverySections(report),
-      // The write probe of a recovery starts with the servers, so it has not measured the outage.
-      ...(report.recovery === undefined ? availabilitySection(report) : []),
+      // The write probe of a recovery starts with the servers, so it has not measured the outage. A restore has none.
+      ...(hasSteps(report) ? availabilitySection(report) : []),
       ...section(
         'Injected faults',
         list((report.simulation?.injected ?? []).map((line) => span('code', line))),
@@ -83,9 +86,13 @@ export function reportDocument(
   return withValuesAsCode(document, report.settings ?? []);
 }
 
+function hasSteps({ recovery, restore }: RunReport): boolean {
+  return recovery === undefined && restore === undefined;
+}
+
 function referenceSections(report: RunReport, maxSteps: number): readonly Section[] {
   return reference(
-    ...(report.recovery === undefined ? stagesSection(report) : []),
+    ...(hasSteps(report) ? stagesSection(report) : []),
     ...stepsSection(report, maxSteps),
     ...tasksSection(report),
     ...eventsSection(report),

@@ -10,6 +10,7 @@ import type { RunReport } from './report.js';
 import { isCutShort, serviceAnswer } from './service-answer.js';
 import { recoveryFacts } from '../recovery/recovery-report.js';
 import { toDoAnswer } from './to-do-answer.js';
+import { restoreFacts } from '../restore/restore-document.js';
 
 /** Four answers. Before the last, there can be one about new values, and on DC/OS one about Mesos. One that needs attention has a tone. */
 export function reportFacts(report: RunReport): readonly Fact[] {
@@ -18,6 +19,7 @@ export function reportFacts(report: RunReport): readonly Fact[] {
 
 function factsOfZooKeeper(report: RunReport): readonly Fact[] {
   if (report.recovery !== undefined) return recoveryFacts(report, report.recovery, toDoAnswer(report));
+  if (report.restore !== undefined) return restoreFacts(report, report.restore, toDoAnswer(report));
   const change = { label: 'Change', ...changeAnswer(report) };
   const service = { label: 'Service', ...serviceAnswer(report) };
   return [

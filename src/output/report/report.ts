@@ -12,6 +12,7 @@ import { taskKinds } from '../../engine/contract/task-kinds.js';
 import { recoverySchema } from '../../planner/recovery/recovery.js';
 import { moveSchema } from '../../planner/work/move.js';
 import { keptDiskSchema } from '../../engine/contract/kept-disk.js';
+import { restoreSchema } from '../../planner/restore/restore.js';
 
 const count = z.int().min(0);
 const time = z.iso.datetime();
@@ -157,6 +158,8 @@ export const reportSchema = z.object({
   undoes: z.int().min(1).optional(),
   /** The source of the data and the lost hosts, as the operator confirmed them. Absent: the run is no recovery. */
   recovery: recoverySchema.optional(),
+  /** What the plan of a restore has said. The `outputs` of its tasks have the result. Absent: the run is no restore. */
+  restore: restoreSchema.optional(),
   /** Version of succession that started the run. */
   program: z.string(),
   /** The commit that this version was built from. Absent for a run of Succession 0.1.0. */

@@ -30,7 +30,10 @@ export interface ContinuableRun {
 export function continuable(
   run: { readonly run: string } & Parameters<typeof hasBegunToStop>[0],
 ): ContinuableRun {
-  return { run: run.run, canRollBack: !hasBegunToStop(run) };
+  return {
+    run: run.run,
+    canRollBack: !hasBegunToStop(run) && run.tasks.every(({ kind }) => kind !== 'restore-znodes'),
+  };
 }
 
 /** The run, when it is stopped and can be continued. */

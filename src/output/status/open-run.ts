@@ -48,7 +48,11 @@ export function openRunOf(journal: RunState, hasProcess: boolean): OpenRun | nul
   const { run, status, failure, approvals, plan } = journal;
   const about =
     recoveryOf(plan) === null
-      ? { run, isRecovery: false, ...(isLatestStageFinal(journal) && { canRollBack: false }) }
+      ? {
+          run,
+          isRecovery: false,
+          ...((isLatestStageFinal(journal) || plan.restore !== undefined) && { canRollBack: false }),
+        }
       : { ...continuable(journal), isRecovery: true };
   if (isOver(journal)) return null;
   if (status === 'stopped' && failure !== null)

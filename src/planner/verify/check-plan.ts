@@ -39,6 +39,8 @@ const maxFaults = 7;
 export function checkPlan(plan: Plan): readonly string[] {
   if (plan.stages.some(({ kind, recovery }) => kind === 'recover' || recovery !== undefined))
     return ['This is the plan of a recovery. Only `succession recover` runs one, from the present disks.'];
+  if (plan.restore !== undefined)
+    return ['This is the plan of a restore. Only `succession restore` runs one, from its source.'];
   return [
     ...forbiddenTexts(plan),
     ...unsupportedParts(plan),

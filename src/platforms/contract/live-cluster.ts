@@ -25,7 +25,9 @@ import type {
   LocalHistory,
   RecoveryRequest,
   RecoverySurvey,
+  WantedSource,
 } from '../../servers/recovery/recovery-request.js';
+import type { ClusterClient } from '../../servers/host/cluster-spec.js';
 
 /** A host that a plan names. */
 export interface PlannedHost {
@@ -93,6 +95,8 @@ export interface LiveCluster {
     wanted: WantedDisks,
     work: (disks: OpenDisks) => Promise<Result>,
   ) => Promise<Result>;
+  /** Reaches the running members and their files, for a restore from this source. */
+  readonly serversFor: (source: WantedSource) => Omit<ClusterClient, 'signal'>;
   /** `plan`: the one whose steps the platform checks or takes. */
   platformFor(observers: readonly KnownObserver[], plan?: Plan): Platform;
   /** The tasks around the stages of a plan. */

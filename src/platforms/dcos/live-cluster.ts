@@ -40,6 +40,7 @@ import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { recoveryTasks } from '../../servers/recovery/recovery-tasks.js';
 import { masterDriver } from './recovery/master-driver.js';
 import { canRecoverMasters, surveyMasters } from './recovery/survey-masters.js';
+import { masterServers } from './recovery/master-servers.js';
 
 /** `tickTime` in DC/OS (`packages/exhibitor/extra/start_exhibitor.py` in dcos/dcos). */
 const tickMs = 2000;
@@ -98,6 +99,7 @@ function liveDcos(cluster: DcosCluster, completeFile: string, transport: Transpo
     notify: cluster.notify ?? null,
     reach: reachOver(transport),
     disks: (signal) => masterDiskAccess({ cluster, transport }, signal),
+    serversFor: (source) => ({ cluster: masterServers(cluster, source), transport }),
     through: (wrap) => liveDcos(cluster, completeFile, wrap(transport)),
     platformFor: () => dcosPlatform({ cluster, transport }),
     runTasks: (plan) => {

@@ -87,6 +87,7 @@ export function liveSet(described: SetCluster): LiveCluster {
     reach,
     disks,
     withOpenDisks: ({ hosts: pods, use, ...set }, work) => withPodDisks({ ...set, hosts }, pods, use, work),
+    serversFor: () => ({ cluster, transport: hosts.transport }),
     platformFor: (_, plan) => podPlatform(plan === undefined ? hosts : forPlan(hosts, plan)),
     runTasks: (plan) => {
       const recovery = recoveryOf(plan);

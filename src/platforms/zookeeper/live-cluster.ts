@@ -120,6 +120,7 @@ export function liveZookeeper(
     notify: cluster.notify ?? null,
     reach: clientReach(cluster),
     disks,
+    serversFor: () => ({ cluster, transport }),
     platformFor: (observers) => zookeeperPlatform(cluster, transport, observers, readings),
     runTasks: (plan, observers) => {
       const recovery = recoveryOf(plan);

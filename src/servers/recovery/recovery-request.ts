@@ -27,6 +27,8 @@ export interface RecoveryRequest {
   readonly sessions?: SessionChoice['kind'] | undefined;
   /** `--dry-run`. The commands that such a request offers change nothing either. */
   readonly isDryRun?: boolean;
+  /** Set if the request is one of `succession restore`, which needs only a source. Then the offered commands are such ones too. */
+  readonly subtree?: { readonly path: string; readonly to: string; readonly overwrite: boolean };
   /** The options that turn a refusal off. */
   readonly overrides: readonly ('--allow-damaged-source' | '--ignore-logs')[];
 }
@@ -112,9 +114,17 @@ export function recoverCommandLine({
   sessions,
   overrides,
   isDryRun = false,
+  subtree,
 }: RecoveryRequest): string {
   const words = [
-    ['succession', 'recover', '--cluster', clusterFile],
+    [
+      'succession',
+      ...(subtree === undefined ? ['recover'] : ['restore', subtree.path]),
+      '--cluster',
+      clusterFile,
+    ],
+    subtree === undefined || subtree.to === subtree.path ? [] : ['--to', subtree.to],
+    subtree?.overwrite === true ? ['--overwrite'] : [],
     ...gone.map((host) => ['--gone', host]),
     ...replacements.map(({ lost, added }) => ['--replace', `${lost}=${added}`]),
     sourceOptions(source),

@@ -53,6 +53,15 @@ export async function readLoadSettings(
   return withOptions({ kind: 'known', all: [...kept, ...added, ...answer.lastOptions] });
 }
 
+/** The Java options of the running server. Null: it does not run, or they can't be read. */
+export async function readRunningOptions(
+  hosts: ClusterClient,
+  view: TargetHost['view'],
+): Promise<readonly string[] | null> {
+  const answer = await readServer(hosts, view, hostScript(view, readOptionsFile({})), optionsSchema);
+  return answer.kind === 'known' && answer.runs ? [...answer.options, ...answer.lastOptions] : null;
+}
+
 /** None of them makes Java take memory at its start. */
 const heapOption =
   /^-(?:Xmx\d+[kmg]?|XX:(?:(?:MaxHeapSize|MaxRAM|G1HeapRegionSize|ActiveProcessorCount|(?:Max|Min)RAM(?:Percentage|Fraction))=[\d.]+[kmg]?|[+-]Use(?:\w+GC|ContainerSupport|CGroupMemoryLimitForHeap)))$/i;

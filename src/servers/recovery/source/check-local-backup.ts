@@ -25,7 +25,8 @@ export async function checkLocalBackup(
   const content = { ...withSnapshotDigest(found.content, digests), at: files };
   const facts = sourceFacts(content);
   invariant(facts !== null, 'a source that was found has data');
-  const notes = source.before === undefined ? await fallNotes(found, say) : [];
+  const notes =
+    source.before === undefined && search.request.subtree === undefined ? await fallNotes(found, say) : [];
   return { ...found, source: { ...source, ...facts }, content, notes: [...found.notes, ...notes] };
 }
 

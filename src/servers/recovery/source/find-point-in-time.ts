@@ -79,6 +79,8 @@ export async function findPointInTime(
   const notes = compact([...place.notes, place.doubt ?? false]);
   const found = await cutAt({ ...before, place: { ...place, notes, doubt: null } });
   if (found.kind !== 'found') return momentNotFound(search, candidates, before, [...notes, ...found.lines]);
+  // The plan of a restore has better numbers.
+  if (search.request.subtree !== undefined) return found;
   return { ...found, notes: [await sizeNote(before.path, found), ...found.notes] };
 }
 
@@ -173,7 +175,8 @@ async function deletionNotChosen(
       ? `${candidates.length} deletions in ${path} can be the mistake, so you must choose one`
       : `the deletions in ${path} look like routine: they removed only locks, items of a queue, or ephemeral or expired znodes`;
   const next = compact([
-    commands.length > 1 && 'a command also undoes all later deletions, and gives up all later writes',
+    commands.length > 1 &&
+      `a command also undoes all later deletions${request.subtree === undefined ? ', and gives up all later writes' : ' in that subtree'}`,
     'if you know when the mistake began, use --before TIME. If you know a deeper path that it has removed, name that path',
     limits.length > 0 && olderArchive,
   ]);

@@ -67,6 +67,8 @@ export async function findSource(
   if (source.integrity?.kind === 'damaged' && !search.request.overrides.includes('--allow-damaged-source'))
     return damagedSource(search, found, source.integrity.damage);
   const [{ manifest = null, compared }] = candidates;
+  // No server loads the source of a restore, and no disk is replaced.
+  if (search.request.subtree !== undefined) return { ...found, passedOver: [], manifest };
   const unloadable =
     'path' in source
       ? whyUnloadable(found.content, manifest?.zookeeper, hosts.cluster.zookeeper.version)

@@ -42,7 +42,11 @@ export function diskOptions(
   isOffered: (disk: Disk) => boolean,
 ): readonly OfferedCommand[] {
   return rankedDisks(survivingDisks(search).filter(isOffered)).map(({ host }) =>
-    sourceOption(search, { kind: 'disk', host }, `give all servers the data of ${host}`),
+    sourceOption(
+      search,
+      { kind: 'disk', host },
+      `${search.request.subtree === undefined ? 'give all servers' : 'read'} the data of ${host}`,
+    ),
   );
 }
 

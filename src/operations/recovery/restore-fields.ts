@@ -1,0 +1,82 @@
+// The fields of a request that describe a restore. Each has the name and the meaning of an option of `succession restore`.
+
+import * as z from 'zod';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
+import { reservedZnodes, type RestoreRequest } from '../../servers/restore/survey-restore.js';
+import { isInSubtree } from '../../servers/storage/tree/read-znodes.js';
+import { lineSchema } from '../operate.js';
+import { namesOf } from '../planning/full-names.js';
+import { badInput } from '../problem.js';
+import { withLastDay } from './past-moment.js';
+import { recoveryFields, sourceOf } from './recovery-fields.js';
+
+const { fromDisk, fromBackup, fromFolder, fromFile, before, beforeDelete, allowDamagedSource } =
+  recoveryFields;
+
+export const restoreFields = {
+  /** The subtree in the source. */
+  path: lineSchema,
+  /** The path that the subtree gets. Default: `path`. */
+  to: lineSchema.optional(),
+  /** Also set the znodes that exist with other values. */
+  overwrite: z.boolean().default(false),
+  fromDisk,
+  fromBackup,
+  fromFolder,
+  fromFile,
+  before,
+  beforeDelete,
+  allowDamagedSource,
+  /** Return the plan, and change nothing. */
+  dryRun: z.boolean().default(false),
+};
+
+/** Throws bad input. */
+export function restoreRequestOf(
+  fields: z.output<z.ZodObject<typeof restoreFields>>,
+  cluster: LiveCluster,
+  clusterFile: string,
+): RestoreRequest {
+  const reserved = reservedZnodes(cluster.reach);
+  const path = restoredPathOf(fields.path, reserved);
+  const to = fields.to === undefined ? path : restoredPathOf(fields.to, reserved);
+  const named = sourceOf(
+    { ...fields, before: fields.before && withLastDay(fields.before, Date.now()) },
+    namesOf(cluster),
+  );
+  // The present state of a member's disk has nothing to restore.
+  const needsMoment = named.before === undefined && (named.kind === 'best-disk' || named.kind === 'disk');
+  if (needsMoment && path === '/')
+    throw badInput(
+      'The root can’t be deleted, so it names no deletion.',
+      '  Name a deeper path, or add --before TIME.',
+    );
+  return {
+    clusterFile,
+    subtree: { path, to, overwrite: fields.overwrite },
+    source: needsMoment ? { ...named, before: { kind: 'deletion', path } } : named,
+    overrides: fields.allowDamagedSource ? ['--allow-damaged-source'] : [],
+    isDryRun: fields.dryRun,
+    gone: [],
+    replacements: [],
+    takesOver: [],
+  };
+}
+
+/** `PathUtils.validatePath`. Java sees a character beyond U+FFFF as two from the first of these ranges. */
+const forbidden = /[\p{Cc}\u{D800}-\u{F8FF}\u{FFF0}-\u{10FFFF}]/u;
+
+/** Throws bad input. */
+export function restoredPathOf(typed: string, reserved: readonly string[]): string {
+  const names = typed.split('/').filter((name) => name !== '');
+  if (!typed.startsWith('/') || forbidden.test(typed) || names.some((name) => name === '.' || name === '..'))
+    throw badInput(`'${typed}' is no path of a znode.`, '  Write it from the root, such as /kafka/brokers.');
+  const path = `/${names.join('/')}`;
+  const top = reserved.find((one) => isInSubtree(path, one));
+  if (top !== undefined)
+    throw badInput(
+      `A restore neither reads nor writes ${top}: it belongs to ${top === '/zookeeper' ? 'ZooKeeper' : 'Succession'} itself.`,
+      '  Name the subtree of an application.',
+    );
+  return path;
+}

@@ -1,0 +1,96 @@
+// `restore`: puts the missing znodes of a subtree back while the ensemble serves.
+
+import { resolve } from 'node:path';
+import * as z from 'zod';
+import { writing } from '../engine/journal/journal.js';
+import { plannedTasksOf } from '../engine/tasks/planned-tasks.js';
+import { addressesIn } from '../model/ensemble.js';
+import { confirmedRisks } from '../planner/confirmed-risks.js';
+import type { Plan } from '../planner/plan.js';
+import { restorePlan } from '../planner/restore/restore-plan.js';
+import type { Restore } from '../planner/restore/restore.js';
+import type { LiveCluster } from '../platforms/contract/live-cluster.js';
+import { restoreTasks, saveRestore } from '../servers/restore/restore-tasks.js';
+import { type ReadyRestore, type RestoreRequest, surveyRestore } from '../servers/restore/survey-restore.js';
+import { clusterFile, readCluster } from './cluster/cluster-file.js';
+import { within } from './cluster/cluster.js';
+import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
+import type { Operator, Planned } from './operator.js';
+import { type Failed, ProblemError, refuseIfAborted } from './problem.js';
+import { restoreFields, restoreRequestOf } from './recovery/restore-fields.js';
+import { concludeRun, type RunOutcome } from './run/conclude-run.js';
+import { type Declined, hasConsent } from './run/consent.js';
+import { announceRun, beginRun } from './run/drive-run.js';
+import { notifyFields, productionLoad } from './run/run-choices.js';
+import { version } from './version.js';
+
+const requestSchema = z.strictObject({
+  ...commonFields,
+  ...restoreFields,
+  ...notifyFields,
+  /** The cluster file. Default: `succession.yaml` in the current folder. */
+  cluster: lineSchema.optional(),
+});
+
+export type RestoreOptions = z.input<typeof requestSchema>;
+
+/** `Planned`: no run has started, because of `dryRun` or because there is nothing to write. */
+export type RestoreOutcome = RunOutcome | Planned | Declined | Failed;
+
+/**
+ * Reads a subtree from the members' history or from a backup, asks `operator.confirm`, and creates the znodes that are
+ * missing. No server stops. The answer must accept the risk `restore`. `plan.restore` says what the run writes.
+ */
+export function restore(options: RestoreOptions, operator: Operator = {}): Promise<RestoreOutcome> {
+  return operate(requestSchema, options, operator, async (context, fields): Promise<RestoreOutcome> => {
+    const file = clusterFile(context, fields.cluster);
+    const cluster = await readCluster(file, context.signal);
+    const ready = await readyRestore(context, cluster, restoreRequestOf(fields, cluster, file));
+    const plan = planOf(cluster, ready.restore);
+    const annotated = { plan, notes: ready.notes, assumesHealth: false };
+    if (ready.restore.transactions === 0) return { kind: 'nothing-to-do', ...annotated };
+    if (fields.dryRun) return { kind: 'planned', ...annotated };
+    const review = { ...annotated, cluster: cluster.name, risks: confirmedRisks(plan) };
+    if (!(await hasConsent(context, review))) return { kind: 'declined', review };
+    const folder = await announceRun(context);
+    await writing(() => saveRestore(folder.path, ready));
+    const end = await beginRun(context, {
+      purpose: 'apply',
+      folder,
+      plan,
+      settings: cluster.settingsFor(plan),
+      servers: { kind: 'live', cluster, observers: [] },
+      choices: { backup: true, ignore: [], load: productionLoad, notify: fields },
+      clusterFile: resolve(file),
+    });
+    return concludeRun(context, folder, end);
+  });
+}
+
+/** Large disks take long to read. Each question to a host has a shorter limit of its own. */
+const surveyLimitMs = 24 * 3_600_000;
+
+/** Throws with the cause and the next step if the restore can't start. */
+async function readyRestore(
+  { signal: stop, say }: OperationContext,
+  cluster: LiveCluster,
+  request: RestoreRequest,
+): Promise<ReadyRestore> {
+  const site = {
+    ...cluster.serversFor(request.source),
+    platform: cluster.platformFor([]),
+    reach: cluster.reach,
+    say,
+  };
+  const survey = await within(surveyLimitMs, stop, (signal) => surveyRestore({ ...site, signal }, request));
+  refuseIfAborted(stop);
+  if (survey.kind === 'refused') throw new ProblemError({ kind: 'not-ready', failure: survey.failure });
+  return survey;
+}
+
+function planOf(cluster: LiveCluster, planned: Restore): Plan {
+  const { name, platform, idPolicy, zookeeperVersion: zookeeper, ensemble: from, reach } = cluster;
+  const about = { createdBy: `succession ${version}`, cluster: name, platform, idPolicy, zookeeper, from };
+  const tasks = restoreTasks({ reach, members: addressesIn(from) }, planned, '');
+  return { ...restorePlan(about, planned), plannedTasks: plannedTasksOf(tasks, []) };
+}

@@ -1,0 +1,21 @@
+// Compares access lists. Pure.
+
+import type { NodeAcl } from '../../clients/zookeeper/client.js';
+
+/** `ZooDefs.Perms`. Who has `admin` can give themselves `read`. */
+const [read, admin] = [1, 16];
+
+/** Equal for lists with the same entries. */
+export function aclKeyOf(acl: NodeAcl): string {
+  return JSON.stringify(acl.map(({ permissions, scheme, id }) => `${permissions} ${scheme}:${id}`).sort());
+}
+
+/** Whether `present` lets nobody read whom `former` did not. False if the server has hidden a hash in it from us. */
+export function isAsStrict(present: NodeAcl, former: NodeAcl): boolean {
+  const readersOf = (acl: NodeAcl): readonly string[] =>
+    acl
+      .filter(({ permissions }) => (permissions & (read | admin)) !== 0)
+      .map(({ scheme, id }) => `${scheme}:${id}`);
+  const before = readersOf(former);
+  return before.includes('world:anyone') || readersOf(present).every((reader) => before.includes(reader));
+}
