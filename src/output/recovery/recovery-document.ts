@@ -26,6 +26,7 @@ import {
 import { clientSentences, damageSentences, isSourceDisk, neverStartSentences } from './recovery-warnings.js';
 import { originBlocks, cutSections } from './source-details.js';
 import { recoveredMastersSection } from './masters-section.js';
+import { typedCommand } from '../../model/shell-word.js';
 
 /** `notes`: facts about the hosts. `next`: the command that starts the recovery. */
 export function recoveryDocument(
@@ -49,7 +50,7 @@ export function recoveryDocument(
         recovery.znodes === undefined ? '' : ` The tree has ${countWords(recovery.znodes, 'znode')} then.`,
       ]),
       paragraph([span('bad', 'Writes can be lost'), `: ${lossSentences(plan, recovery).join(' ')}`]),
-      list([...aheadWarnings(recovery), ...damageSentences(recovery), ...replaced, ...notes]),
+      list([...restoreHint(recovery), ...aheadWarnings(recovery), ...damageSentences(recovery), ...replaced, ...notes]),
     ],
     sections: [
       ...cutSections(recovery),
@@ -95,6 +96,13 @@ function cellsOf(disk: Disk): readonly Inline[] {
     dataSizeWords(disk.bytes),
     disk.kind === 'data' ? last : span('warn', `${last}, damaged`),
   ];
+}
+
+function restoreHint({ source, leaders }: Recovery): readonly Inline[] {
+  const moment = source.cut?.moment;
+  if (moment?.kind !== 'deletion' || leaders.length === 0 || source.kind !== 'disk') return [];
+  const command = typedCommand(['succession', 'restore', moment.path, '--dry-run']);
+  return [['To put only this subtree back, with no stop and no loss of other writes: ', span('code', command)]];
 }
 
 /** Members that have elected each other with empty disks have the latest times, so their disks look like the best source. */

@@ -6,6 +6,7 @@ import { createReadStream } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
 import * as z from 'zod';
 import { jsonIn } from '../../model/json-text.js';
 import { slicesOf } from '../../model/slices.js';
@@ -127,7 +128,12 @@ export function saveOverwritten(file: string, znodes: readonly FullZnode[]): Pro
 }
 
 export function loadOverwritten(file: string): Promise<readonly FullZnode[]> {
-  return loadLines(file, formats.overwritten, overwrittenSchema);
+  return keptValuesIn(file, createReadStream(file));
+}
+
+/** `file` names the chunks in messages. */
+export function keptValuesIn(file: string, chunks: AsyncIterable<Buffer>): Promise<readonly FullZnode[]> {
+  return loadLines(file, formats.overwritten, overwrittenSchema, Readable.from(chunks));
 }
 
 /** False also if it can't be read. */
@@ -168,11 +174,11 @@ async function loadLines<Line>(
   file: string,
   schema: string,
   lineSchema: z.ZodType<Line>,
+  input: Readable = createReadStream(file),
 ): Promise<readonly Line[]> {
   const headSchema = z.object({ schema: z.literal(schema), lines: count });
   const lines: Line[] = [];
   let announced: number | undefined;
-  const input = createReadStream(file);
   try {
     for await (const text of createInterface({ input, crlfDelay: Infinity })) {
       const value = jsonIn(text);

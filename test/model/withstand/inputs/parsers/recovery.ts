@@ -32,6 +32,7 @@ import { ProblemError } from '../../../../../src/operations/problem.js';
 import { realReplica } from '../../../../support/dcos/real-replica.js';
 import { readMasterPlace } from '../../../../../src/platforms/dcos/recovery/master-servers.js';
 import { replicaStateIn } from '../../../../../src/platforms/dcos/recovery/mesos/replica-state.js';
+import { keptValuesIn, RestoreFileError } from '../../../../../src/servers/restore/restore-files.js';
 
 const replica = realReplica();
 const file = parseClusterFile(
@@ -56,6 +57,18 @@ const records = Buffer.concat([logRecord(0x1_0000_0001n), logRecord(0x1_0000_000
 const chunksOf = (text: string): AsyncIterable<Buffer> => Readable.from([Buffer.from(text, 'latin1')]);
 
 export const recoveryParsers: readonly Parser[] = [
+  {
+    name: 'the values that a restore has kept',
+    files: ['servers/restore/restore-files'],
+    seeds: [
+      '{"schema":"succession.overwritten/10","lines":1}\n{"path":"/a","value":"YQ==","acl":[{"permissions":31,"scheme":"world","id":"anyone"}],"life":{"kind":"ttl","ms":5},"version":1,"counter":0}\n',
+    ],
+    parse: (text) =>
+      keptValuesIn('file', chunksOf(text)).catch((error: unknown) => {
+        if (!(error instanceof RestoreFileError)) throw error;
+        return error.message;
+      }),
+  },
   {
     name: 'a transaction log',
     files: [],
