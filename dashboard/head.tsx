@@ -202,7 +202,7 @@ function timeTile(state: RunState, isAlive: boolean, now: number): Tile {
 }
 
 function stepsTile(state: RunState): Tile {
-  if (recoveryOf(state.plan) !== null) {
+  if (recoveryOf(state.plan) !== null || state.plan.restore !== undefined) {
     const tasks = taskRows(state);
     return [`${tasks.filter(({ progress }) => progress === 'done').length} of ${tasks.length}`, 'tasks done'];
   }

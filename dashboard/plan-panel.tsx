@@ -43,6 +43,7 @@ export function planSections(state: RunState, now: number): readonly Section[] {
 }
 
 function aboutPlan(plan: Plan): string {
+  if (plan.restore !== undefined) return 'No server stops, and no write probe runs.';
   if (recoveryOf(plan) !== null) return serviceWords(plan);
   return `${capital([...(isExplored(plan) ? [proofWords(plan)] : []), costWords(plan.expected)].join('; '))}.`;
 }

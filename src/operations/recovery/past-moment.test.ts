@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { pastMomentOf } from './past-moment.js';
+import { pastMomentOf, withLastDay } from './past-moment.js';
 
 beforeEach(() => {
   vi.stubEnv('TZ', 'Europe/Berlin');
@@ -30,4 +30,12 @@ test('--before-delete takes one path from the root', () => {
   expect(pastMomentOf(undefined, '/a//b/')).toEqual({ kind: 'deletion', path: '/a/b' });
   expect(() => pastMomentOf(undefined, 'a')).toThrow('no path');
   expect(() => pastMomentOf('0x1', '/a')).toThrow('combined');
+});
+
+test.each([
+  ['0:10', '2026-12-28 0:10'],
+  ['00:30:01', '2026-12-27 00:30:01'],
+  ['0x15', '0x15'],
+])('at 00:30 in Berlin, the --before %s of a restore means %s', (typed, meant) => {
+  expect(withLastDay(typed, Date.parse('2026-12-27T23:30Z'))).toBe(meant);
 });

@@ -50,7 +50,13 @@ export function recoveryDocument(
         recovery.znodes === undefined ? '' : ` The tree has ${countWords(recovery.znodes, 'znode')} then.`,
       ]),
       paragraph([span('bad', 'Writes can be lost'), `: ${lossSentences(plan, recovery).join(' ')}`]),
-      list([...restoreHint(recovery), ...aheadWarnings(recovery), ...damageSentences(recovery), ...replaced, ...notes]),
+      list([
+        ...restoreHint(recovery),
+        ...aheadWarnings(recovery),
+        ...damageSentences(recovery),
+        ...replaced,
+        ...notes,
+      ]),
     ],
     sections: [
       ...cutSections(recovery),
@@ -102,7 +108,9 @@ function restoreHint({ source, leaders }: Recovery): readonly Inline[] {
   const moment = source.cut?.moment;
   if (moment?.kind !== 'deletion' || leaders.length === 0 || source.kind !== 'disk') return [];
   const command = typedCommand(['succession', 'restore', moment.path, '--dry-run']);
-  return [['To put only this subtree back, with no stop and no loss of other writes: ', span('code', command)]];
+  return [
+    ['To put only this subtree back, with no stop and no loss of other writes: ', span('code', command)],
+  ];
 }
 
 /** Members that have elected each other with empty disks have the latest times, so their disks look like the best source. */

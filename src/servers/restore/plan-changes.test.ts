@@ -20,21 +20,42 @@ function znode(path: string, fields: Partial<FullZnode> = {}): FullZnode {
 function planOf(
   source: readonly FullZnode[],
   existing: readonly FullZnode[],
-  { from = '/a', to = from, overwrite = false, limit = 1000, bytes = 1e6 }: Partial<{ from: string; to: string; overwrite: boolean; limit: number; bytes: number }> = {},
+  {
+    from = '/a',
+    to = from,
+    overwrite = false,
+    limit = 1000,
+    bytes = 1e6,
+  }: Partial<{ from: string; to: string; overwrite: boolean; limit: number; bytes: number }> = {},
 ) {
   const now = [znode(''), ...existing];
   const present = new Map<string, PresentZnode>(
-    now.map((one) => [one.path, { ...one, kind: 'read', mzxid: 1n, isEphemeral: one.life.kind === 'ephemeral' }]),
+    now.map((one) => [
+      one.path,
+      { ...one, kind: 'read', mzxid: 1n, isEphemeral: one.life.kind === 'ephemeral' },
+    ]),
   );
   const wanted = wantedZnodes([znode(''), ...source], { from, to, reserved: ['/zookeeper', '/succession'] });
   const changes = planChanges(wanted, present, { overwrite, limit });
   const { batches, tooLarge } = planBatches(changes.work, bytes);
-  const transactions = batches.map((batch) => batch.flatMap((write) => partsOfWrite(write, workOfWrite(changes.work, write))));
-  return { ...changes, present, batches, tooLarge, transactions, treeAfter: (count?: number) => applied(now, transactions.slice(0, count)) };
+  const transactions = batches.map((batch) =>
+    batch.flatMap((write) => partsOfWrite(write, workOfWrite(changes.work, write))),
+  );
+  return {
+    ...changes,
+    present,
+    batches,
+    tooLarge,
+    transactions,
+    treeAfter: (count?: number) => applied(now, transactions.slice(0, count)),
+  };
 }
 
 /** The rules of a server for these writes. */
-function applied(start: readonly FullZnode[], transactions: readonly (readonly MultiPart[])[]): Map<string, FullZnode> {
+function applied(
+  start: readonly FullZnode[],
+  transactions: readonly (readonly MultiPart[])[],
+): Map<string, FullZnode> {
   const tree = new Map(start.map((one) => [one.path, one]));
   const at = (path: string): FullZnode => tree.get(path) ?? expect.fail(`${path} does not exist`);
   for (const part of transactions.flat()) {
@@ -45,7 +66,8 @@ function applied(start: readonly FullZnode[], transactions: readonly (readonly M
       tree.set(parent.path, { ...parent, counter: parent.counter + 1 });
       tree.set(path, znode(path, { value: part.value, acl: part.acl, life: part.life }));
     } else if (at(path).version !== part.version) expect.fail(`${path} has another version`);
-    else if (part.kind === 'set') tree.set(path, { ...at(path), value: part.value, version: part.version + 1 });
+    else if (part.kind === 'set')
+      tree.set(path, { ...at(path), value: part.value, version: part.version + 1 });
     else if (path.endsWith(passingChild)) tree.delete(path);
     else expect.fail(`${path} is deleted`);
   }
@@ -87,13 +109,22 @@ test('a deleted subtree returns as it was, in transactions of any size, and no c
   );
 });
 
-const source = [znode('/a', { counter: 10 }), znode('/a/7'), znode('/a/8', { version: 5 }), znode('/a/9', { acl: secret })];
+const source = [
+  znode('/a', { counter: 10 }),
+  znode('/a/7'),
+  znode('/a/8', { version: 5 }),
+  znode('/a/9', { acl: secret }),
+];
 const anew = [znode('/a', { value: null, counter: 1 }), znode('/a/8')];
 
 test('znodes that exist keep their values, but a parent gets its counter', () => {
   const { facts, overwritten, treeAfter } = planOf(source, anew);
   expect(facts).toMatchObject({ creates: 2, differing: ['/a', '/a/8'], overwrites: [], extraWrites: 14 });
-  expect([overwritten, treeAfter().get('/a'), treeAfter().get('/a/8')]).toEqual([[], { ...anew[0], counter: 10 }, anew[1]]);
+  expect([overwritten, treeAfter().get('/a'), treeAfter().get('/a/8')]).toEqual([
+    [],
+    { ...anew[0], counter: 10 },
+    anew[1],
+  ]);
 });
 
 test('--overwrite keeps the present values, and raises a version but never lowers it', () => {
@@ -113,7 +144,12 @@ test.each([
 });
 
 test('the cheapest numbers are raised first, and the others are named', () => {
-  const busy = [znode('/a', { counter: 2 ** 30 }), znode('/a/x', { version: 900 }), znode('/a/y', { version: 200 }), znode('/a/z', { version: -5 })];
+  const busy = [
+    znode('/a', { counter: 2 ** 30 }),
+    znode('/a/x', { version: 900 }),
+    znode('/a/y', { version: 200 }),
+    znode('/a/z', { version: -5 }),
+  ];
   const { facts, treeAfter } = planOf(busy, []);
   expect(facts.beyondLimit).toEqual([
     { path: '/a/x', what: 'version', wanted: 900, reached: 0 },
@@ -125,28 +161,48 @@ test('the cheapest numbers are raised first, and the others are named', () => {
 
 test('ephemeral znodes are skipped, in the source and in the ensemble', () => {
   const life = { kind: 'ephemeral' } as const;
-  const plan = planOf([znode('/a'), znode('/a/x', { life }), znode('/a/y')], [znode('/a'), znode('/a/y', { life, value: null })], { overwrite: true });
+  const plan = planOf(
+    [znode('/a'), znode('/a/x', { life }), znode('/a/y')],
+    [znode('/a'), znode('/a/y', { life, value: null })],
+    { overwrite: true },
+  );
   expect([plan.facts.ephemerals, plan.transactions]).toEqual([['/a/x', '/a/y'], []]);
 });
 
 test('outside the subtree, only missing parents are written', () => {
-  const deep = [znode('/p', { counter: 9 }), znode('/p/q', { acl: secret }), znode('/p/q/a'), znode('/p/q/ab')];
+  const deep = [
+    znode('/p', { counter: 9 }),
+    znode('/p/q', { acl: secret }),
+    znode('/p/q/a'),
+    znode('/p/q/ab'),
+  ];
   const inPlace = planOf(deep, [znode('/p', { value: null })], { from: '/p/q/a', overwrite: true });
-  expect(inPlace.transactions.flat()).toMatchObject([{ path: '/p/q', acl: secret, value: deep[1]?.value }, { path: '/p/q/a' }]);
+  expect(inPlace.transactions.flat()).toMatchObject([
+    { path: '/p/q', acl: secret, value: deep[1]?.value },
+    { path: '/p/q/a' },
+  ]);
   const moved = planOf(deep, [], { from: '/p/q', to: '/x/y' });
   expect(moved.transactions.flat().map(({ path }) => path)).toEqual(['/x', '/x/y', '/x/y/a', '/x/y/ab']);
   expect(moved.treeAfter().get('/x')).toMatchObject({ acl: secret, value: Buffer.alloc(0) });
 });
 
 test('a restore of the root neither reads nor writes ZooKeeper’s znodes and ours', () => {
-  const all = ['/zookeeper', '/succession', '/succession/lock', '/zookeepers', '/zookeepers/zookeeper'].map((path) => znode(path));
-  const created = (from: string, to: string) => planOf(all, [], { from, to }).transactions.flat().map(({ path }) => path);
+  const all = ['/zookeeper', '/succession', '/succession/lock', '/zookeepers', '/zookeepers/zookeeper'].map(
+    (path) => znode(path),
+  );
+  const created = (from: string, to: string) =>
+    planOf(all, [], { from, to })
+      .transactions.flat()
+      .map(({ path }) => path);
   expect(created('', '')).toEqual(['/zookeepers', '/zookeepers/zookeeper']);
   expect(created('/zookeepers', '')).toEqual([]);
 });
 
 test('a value that fits into no transaction is named', () => {
-  expect(planOf([znode('/a', { value: Buffer.alloc(500) })], [], { bytes: 500 })).toMatchObject({ tooLarge: ['/a'], batches: [] });
+  expect(planOf([znode('/a', { value: Buffer.alloc(500) })], [], { bytes: 500 })).toMatchObject({
+    tooLarge: ['/a'],
+    batches: [],
+  });
 });
 
 test.each([
@@ -161,13 +217,25 @@ test.each([
 });
 
 test('from its transaction on, a client’s znode is left alone, and after a deletion also its subtree', () => {
-  const { work, batches } = planOf(paths.map((path) => znode(path, { value: Buffer.alloc(300), version: 1 })), [], { bytes: 400 });
+  const { work, batches } = planOf(
+    paths.map((path) => znode(path, { value: Buffer.alloc(300), version: 1 })),
+    [],
+    { bytes: 400 },
+  );
   const clients = new ClientWrites({ key: null, work, batches }, [
     { kind: 'deleted', path: '/a/b', batch: 5 },
     { kind: 'created', path: '/a/b-c', batch: 8 },
   ]);
-  const left = batches.flatMap((_, batch) => clients.remaining(batch).map((write) => `${write.kind} ${workOfWrite(work, write).path}`));
-  expect(left.slice(4)).toEqual(['create /a/b/c', 'create /a/b-c/e', 'set /a/b-c/e', 'create /a/f', 'set /a/f']);
+  const left = batches.flatMap((_, batch) =>
+    clients.remaining(batch).map((write) => `${write.kind} ${workOfWrite(work, write).path}`),
+  );
+  expect(left.slice(4)).toEqual([
+    'create /a/b/c',
+    'create /a/b-c/e',
+    'set /a/b-c/e',
+    'create /a/f',
+    'set /a/f',
+  ]);
   expect(clients.result().created).toBe(5);
   const [belowClient, belowOurs] = ['/a/b-c/e', '/a/f'].map((path) =>
     clients.behind({ kind: 'create', znode: work.findIndex((one) => one.path === path) }, 'NOAUTH'),

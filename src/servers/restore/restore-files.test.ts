@@ -10,7 +10,15 @@ test('kept values are read as they were, and a damaged file is refused without a
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'overwritten.jsonl');
   const znodes = [null, Buffer.alloc(0), Buffer.of(0, 10, 255), Buffer.alloc(3_000_000, 1)].map(
-    (value, index) => ({ path: `/ü/${index}`, value, acl: openAcl, life: { kind: 'persistent' }, version: 3, counter: 0 }) as const,
+    (value, index) =>
+      ({
+        path: `/ü/${index}`,
+        value,
+        acl: openAcl,
+        life: { kind: 'persistent' },
+        version: 3,
+        counter: 0,
+      }) as const,
   );
   expect(await hasOverwrittenValues(file)).toBe(false);
   await saveOverwritten(file, znodes);
@@ -20,7 +28,9 @@ test('kept values are read as they were, and a damaged file is refused without a
 
   const lines = readFileSync(file, 'utf8').split('\n');
   writeFileSync(file, lines.slice(0, 3).join('\n'));
-  await expect(loadOverwritten(file)).rejects.toEqual(new RestoreFileError(`${file} is cut off after 3 lines`));
+  await expect(loadOverwritten(file)).rejects.toEqual(
+    new RestoreFileError(`${file} is cut off after 3 lines`),
+  );
   writeFileSync(file, lines.with(2, 'SECRET').join('\n'));
   await expect(loadOverwritten(file)).rejects.toEqual(new RestoreFileError(`${file} is damaged in line 3`));
 });

@@ -22,7 +22,9 @@ test.for(['3.4.14', '3.8', '3.10.0'])('a seeded history on %s', { timeout: 600_0
   const history = (client: number) => ({ seed: 1 + client + 7 * (sweepSeed ?? 0), writes: 800, hasKinds });
   const source = await lab.asApp(async (own) => {
     await Promise.all([
-      ...members.map((member, client) => lab.asApp((other) => writeHistory(other, '/app', history(client)), member)),
+      ...members.map((member, client) =>
+        lab.asApp((other) => writeHistory(other, '/app', history(client)), member),
+      ),
       writeHistory(own, '/app', history(3)),
     ]);
     await createNode(own, '/app/owned', Buffer.alloc(0), 'ephemeral');
@@ -34,7 +36,12 @@ test.for(['3.4.14', '3.8', '3.10.0'])('a seeded history on %s', { timeout: 600_0
   const before = await lab.loadedFrom(source, '/app');
   const expected = before.filter(isLasting);
   expect(expected.length).toBeGreaterThan(30);
-  for (const sign of [/ null$/, /:digest:app:/, /version=[1-9]\d /, ...(hasKinds ? [/ container /, / ttl-/] : [])])
+  for (const sign of [
+    / null$/,
+    /:digest:app:/,
+    /version=[1-9]\d /,
+    ...(hasKinds ? [/ container /, / ttl-/] : []),
+  ])
     expect(expected.join('\n')).toMatch(new RegExp(sign, 'm'));
 
   const { restore } = await lab.restore('/app');
@@ -47,7 +54,8 @@ test.for(['3.4.14', '3.8', '3.10.0'])('a seeded history on %s', { timeout: 600_0
   const snapshots = readdirSync(join(source, 'version-2')).filter((name) => name.startsWith('snapshot.'));
   expect(snapshots.length).toBeGreaterThan(4);
   const zxidOf = (name: string): number => Number.parseInt(name.slice('snapshot.'.length), 16);
-  for (const name of snapshots.sort((a, b) => zxidOf(a) - zxidOf(b)).slice(-2)) rmSync(join(source, 'version-2', name));
+  for (const name of snapshots.sort((a, b) => zxidOf(a) - zxidOf(b)).slice(-2))
+    rmSync(join(source, 'version-2', name));
   await lab.restore('/app', '--from-folder', source, '--to', '/copies/app');
 
   const after = await lab.copyFiles();

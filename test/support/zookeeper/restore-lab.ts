@@ -18,7 +18,9 @@ import { finishedReport, losingLab } from './lost-quorum.js';
 export const members = ['zk1', 'zk2', 'zk3'];
 
 /** Only the application, whose login is `app:secret`, has rights. */
-export const appAcl: NodeAcl = [{ permissions: 31, scheme: 'digest', id: 'app:F6Y+U5gIoCbNNoLQExmvxRFeatA=' }];
+export const appAcl: NodeAcl = [
+  { permissions: 31, scheme: 'digest', id: 'app:F6Y+U5gIoCbNNoLQExmvxRFeatA=' },
+];
 export const readableAcl: NodeAcl = [...appAcl, { permissions: 1, scheme: 'world', id: 'anyone' }];
 
 export function creation(
@@ -60,7 +62,8 @@ export async function restoreLab(version: string, settings: readonly string[] = 
     /** Each list of parts is one transaction of the application. */
     commit: (...transactions: readonly (readonly MultiPart[])[]): Promise<void> =>
       asApp(async (connection) => {
-        for (const parts of transactions) expect(await writeAtOnce(connection, parts)).toEqual({ kind: 'done' });
+        for (const parts of transactions)
+          expect(await writeAtOnce(connection, parts)).toEqual({ kind: 'done' });
       }),
     /** A copy of the files of zk1. A server logs a transaction before it acknowledges it. */
     copyFiles: async (): Promise<string> => {
@@ -73,8 +76,13 @@ export async function restoreLab(version: string, settings: readonly string[] = 
     loadedFrom: async (folder: string, top: string): Promise<readonly string[]> => {
       const options = ['-XX:TieredStopAtLevel=1', '-Dzookeeper.extendedTypesEnabled=true', '-cp', classPath];
       const program = join(import.meta.dirname, 'LoadTree.java');
-      const { stdout } = await promisify(execFile)(java, [...options, program, folder, top], { maxBuffer: 2 ** 28 });
-      return stdout.split('\n').filter((line) => line.startsWith('ZNODE ')).sort();
+      const { stdout } = await promisify(execFile)(java, [...options, program, folder, top], {
+        maxBuffer: 2 ** 28,
+      });
+      return stdout
+        .split('\n')
+        .filter((line) => line.startsWith('ZNODE '))
+        .sort();
     },
     /** Runs `succession restore` with consent, and expects it to finish. */
     restore: async (...args: readonly string[]) =>
@@ -89,10 +97,13 @@ export async function writeHistory(
   { seed, writes, hasKinds }: { readonly seed: number; readonly writes: number; readonly hasKinds: boolean },
 ): Promise<void> {
   let state = seed;
-  const below = (count: number): number => Math.floor(((state = (state * 48_271) % 2_147_483_647) / 2_147_483_647) * count);
+  const below = (count: number): number =>
+    Math.floor(((state = (state * 48_271) % 2_147_483_647) / 2_147_483_647) * count);
   const pick = <Item>(items: readonly [Item, ...Item[]]): Item => items[below(items.length)] ?? items[0];
-  const path = (): string => `${top}/${Array.from({ length: pick([1, 2, 2, 3, 3]) }, () => pick(['a', 'a-b', 'ü', 'c d'])).join('/')}`;
-  const value = (): Buffer | null => pick([null, Buffer.alloc(0), Buffer.alloc(1 + below(300), below(256)), Buffer.from(`v${state}`)]);
+  const path = (): string =>
+    `${top}/${Array.from({ length: pick([1, 2, 2, 3, 3]) }, () => pick(['a', 'a-b', 'ü', 'c d'])).join('/')}`;
+  const value = (): Buffer | null =>
+    pick([null, Buffer.alloc(0), Buffer.alloc(1 + below(300), below(256)), Buffer.from(`v${state}`)]);
   const acl = (): NodeAcl => pick([openAcl, openAcl, appAcl, readableAcl]);
   const parts = (): readonly MultiPart[] => {
     const at = path();
@@ -121,5 +132,6 @@ export async function writeHistory(
   const refused = (error: unknown): void => {
     if (!hasCode(error, 'NONODE', 'NODEEXISTS')) throw error;
   };
-  for (let done = 0; done < writes; done += 20) await Promise.all(Array.from({ length: 20 }, () => write().catch(refused)));
+  for (let done = 0; done < writes; done += 20)
+    await Promise.all(Array.from({ length: 20 }, () => write().catch(refused)));
 }
