@@ -83,6 +83,7 @@ export async function installRelease(
     writer: (members = 3, judged = members, clients = 1) => lab.writer(namespace, members, judged, clients),
     write: (path: string, count: number, pods = all, bytes = 100) =>
       kazoo(['write', path, String(count), String(bytes)], pods),
+    deleteAll: (path: string) => kazoo(['delete', path], all),
     count: async (path: string, pods = all): Promise<unknown> =>
       JSON.parse(await kazoo(['count', path], pods)),
     inPod: (pod: string, script: string) => kubectl('exec', pod, '-c', 'zookeeper', '--', 'sh', '-c', script),

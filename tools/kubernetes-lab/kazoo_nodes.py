@@ -1,6 +1,7 @@
 """Writes that are looked up much later, as after a recovery.
 
 kazoo_nodes.py write PATH COUNT BYTES HOST...  creates so many znodes of this size below PATH, and fails unless all are acknowledged.
+kazoo_nodes.py delete PATH HOST...             deletes PATH and all below it.
 kazoo_nodes.py count PATH HOST...              prints as JSON how many znodes each HOST alone has below PATH.
 """
 
@@ -25,6 +26,12 @@ def write(path, count, size, *hosts):
     client.stop()
 
 
+def delete(path, *hosts):
+    client = connected(hosts)
+    client.delete(path, recursive=True)
+    client.stop()
+
+
 def count_on(host, path):
     client = connected([host])
     client.sync("/")
@@ -35,5 +42,7 @@ def count_on(host, path):
 
 if sys.argv[1] == "write":
     write(*sys.argv[2:])
+elif sys.argv[1] == "delete":
+    delete(*sys.argv[2:])
 else:
     print(json.dumps([count_on(host, sys.argv[2]) for host in sys.argv[3:]]))
