@@ -12,7 +12,7 @@ import { pause } from '../remote/pause.js';
 import { clearWrites } from '../servers/actions/znodes/write-probe-znodes.js';
 import { readCluster } from './cluster/cluster-file.js';
 import { deadline, knownAddresses } from './cluster/cluster.js';
-import { historyOfCluster, identityOf } from './cluster/cluster-runs.js';
+import { historyOfCluster, identityOf, runOfCluster } from './cluster/cluster-runs.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
 import type { Operator } from './operator.js';
 import { badInput, type Failed, notAsExpected, ProblemError } from './problem.js';
@@ -128,7 +128,9 @@ async function hasRun(
   file: string,
   run: string,
 ): Promise<boolean> {
-  return (await historyOfCluster(home, identityOf(cluster, file))).some(({ folder }) => folder.run === run);
+  const identity = identityOf(cluster, file);
+  if ((await runOfCluster(home, identity, run)) !== null) return true;
+  return (await historyOfCluster(home, identity)).some(({ folder }) => folder.run === run);
 }
 
 /**

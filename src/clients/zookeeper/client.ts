@@ -91,11 +91,16 @@ export async function readAclVersion(
   connection: Connection,
   path: string,
 ): Promise<{ readonly acl: NodeAcl; readonly version: number }> {
-  const decode = (answer: JuteReader) => ({
-    acl: aclOfAnswer(answer),
-    version: statOfAnswer(answer).aversion,
-  });
-  return (await connection.request(operations.getAcl, [encodeText(path)], `ACL of ${path}`, decode)).value;
+  const reply = await connection.request(
+    operations.getAcl,
+    [encodeText(path)],
+    `ACL of ${path}`,
+    (answer) => ({
+      acl: aclOfAnswer(answer),
+      version: statOfAnswer(answer).aversion,
+    }),
+  );
+  return reply.value;
 }
 
 /** Writes the node's access list if it still has this version. Otherwise rejects with `BADVERSION`. */

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import { listRuns, readableRun, runFolder, type RunWithState } from '../../engine/journal/run-folder.js';
-import { hasChangedCluster, type RunState } from '../../engine/journal/run-state.js';
+import { hasChangedCluster, isOver, type RunState } from '../../engine/journal/run-state.js';
 import type { Address, Ensemble } from '../../model/ensemble.js';
 import { isOneEnsemble, type ServerPlace } from '../../cluster-file/cluster-identity.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
@@ -22,11 +22,21 @@ export function identityOf({ ensemble, placeOf }: LiveCluster, file: string): Cl
 
 /**
  * The runs that have worked on the servers of this cluster, newest first. It reads only the state folder, and only as
- * far as the caller goes. Rehearsals and simulations have servers of their own.
+ * far as the caller goes. Rehearsals and simulations have servers of their own. A restore that has ended says nothing
+ * about the servers, and must not hide what an earlier run has left.
  *
  * @param among the names of the runs to look at, oldest first; default: all
  */
 export async function* runsOfCluster(
+  home: string,
+  cluster: ClusterIdentity,
+  among?: readonly string[],
+): AsyncGenerator<RunWithState> {
+  for await (const run of everyRunOfCluster(home, cluster, among))
+    if (run.state.plan.restore === undefined || !isOver(run.state)) yield run;
+}
+
+async function* everyRunOfCluster(
   home: string,
   cluster: ClusterIdentity,
   among?: readonly string[],
@@ -68,7 +78,7 @@ export async function runOfCluster(
   name: string,
 ): Promise<RunWithState | null> {
   const among = (await listRuns(home)).filter((run) => run === name);
-  for await (const run of runsOfCluster(home, cluster, among)) return run;
+  for await (const run of everyRunOfCluster(home, cluster, among)) return run;
   return null;
 }
 

@@ -12,10 +12,12 @@ export function aclKeyOf(acl: NodeAcl): string {
 
 /** Whether `present` lets nobody read whom `former` did not. False if the server has hidden a hash in it from us. */
 export function isAsStrict(present: NodeAcl, former: NodeAcl): boolean {
-  const readersOf = (acl: NodeAcl): readonly string[] =>
-    acl
-      .filter(({ permissions }) => (permissions & (read | admin)) !== 0)
-      .map(({ scheme, id }) => `${scheme}:${id}`);
   const before = readersOf(former);
   return before.includes('world:anyone') || readersOf(present).every((reader) => before.includes(reader));
+}
+
+function readersOf(acl: NodeAcl): readonly string[] {
+  return acl
+    .filter(({ permissions }) => (permissions & (read | admin)) !== 0)
+    .map(({ scheme, id }) => `${scheme}:${id}`);
 }

@@ -122,7 +122,7 @@ function lasting(life: FullZnode['life']): LastingKind {
   return { kind: life.kind === 'container' ? 'container' : 'persistent' };
 }
 
-function isSameValue(a: Buffer | null, b: Buffer | null): boolean {
+export function isSameValue(a: Buffer | null, b: Buffer | null): boolean {
   return a === null || b === null ? a === b : a.equals(b);
 }
 

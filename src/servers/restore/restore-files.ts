@@ -88,7 +88,7 @@ const writesLineSchema = z.discriminatedUnion('line', [
   }),
 ]);
 
-const withText = <Znode extends Pick<FullZnode, 'value'>>(znode: Znode): object => ({
+const withText = (znode: FullZnode | ZnodeWork): object => ({
   ...znode,
   value: znode.value?.toString('base64') ?? null,
 });
@@ -166,7 +166,11 @@ async function saveLines<Item>(
   }
   await rename(`${file}.new`, file);
   const folder = await open(dirname(file));
-  await folder.sync().finally(() => folder.close());
+  try {
+    await folder.sync();
+  } finally {
+    await folder.close();
+  }
 }
 
 /** Throws {@link RestoreFileError}. */

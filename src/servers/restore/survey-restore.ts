@@ -76,7 +76,11 @@ export async function surveyRestore(
         'name an earlier moment with --before TIME, or the deletion with --before-delete PATH',
       ]);
     const planned = await throughAnyMember(ensemble, null, (connection) =>
-      planWrites(connection, site, request, { wanted, limitBytes }),
+      planWrites(connection, site, request, {
+        wanted,
+        limitBytes,
+        isWayBack: read.source.kind === 'overwritten' && path === to,
+      }),
     );
     if (planned.kind === 'refused') return planned;
     const { facts, ...rest } = planned;
@@ -96,14 +100,28 @@ type PlannedWrites = Pick<ReadyRestore, 'kind' | 'writes' | 'overwritten'> & {
   readonly facts: Omit<Restore, 'path' | 'to' | 'source'>;
 };
 
+interface WriteBasis {
+  readonly wanted: readonly WantedZnode[];
+  readonly limitBytes: number;
+  /** The source has the values from before `--overwrite`. A znode that a client has deleted since then stays deleted. */
+  readonly isWayBack: boolean;
+}
+
 async function planWrites(
   connection: Connection,
   { cluster }: RestoreSite,
   { subtree: { to, overwrite } }: RestoreRequest,
-  { wanted, limitBytes }: { readonly wanted: readonly WantedZnode[]; readonly limitBytes: number },
+  { wanted, limitBytes, isWayBack }: WriteBasis,
 ): Promise<PlannedWrites | SourceRefused> {
   const present = await readPresent(connection, wanted);
-  const { work: needed, facts, overwritten, exposed } = planChanges(wanted, present, { overwrite });
+  const {
+    work: needed,
+    facts,
+    overwritten,
+    exposed,
+  } = planChanges(isWayBack ? wanted.filter(({ path }) => present.has(path)) : wanted, present, {
+    overwrite,
+  });
   if (overwrite && facts.unread.length > 0)
     return restoreRefusal(
       '--overwrite must keep the present values, but our login may not read them',

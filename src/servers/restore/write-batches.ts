@@ -17,6 +17,7 @@ import { readPresentZnode } from './read-present.js';
 import type { RestoreWrites } from './restore-files.js';
 import { askForEach } from './restore-session.js';
 import { clientPath } from './wanted-znodes.js';
+import { isSameValue } from './plan-changes.js';
 
 export function progressNode(reach: ClientReach): string {
   return `${ownNode(reach)}/restore`;
@@ -47,10 +48,13 @@ export async function writeBatches(writer: BatchWriter): Promise<'done' | 'pause
   const { writes, clients } = writer;
   let next = await writtenBatches(writer);
   // A znode that was deleted and created again can have the same version.
-  const overwrites = writes.batches
+  const sets = writes.batches
     .flatMap((_, batch) => (batch < next ? [] : clients.remaining(batch)))
-    .filter((write) => workOfWrite(writes.work, write).present !== null);
-  await noteClientWrites(writer, next, await findClientWrites(writer, overwrites));
+    .filter(
+      (write, index) =>
+        write.kind === 'set' && (index === 0 || workOfWrite(writes.work, write).present !== null),
+    );
+  await noteClientWrites(writer, next, await findClientWrites(writer, sets));
   for (; next < writes.batches.length; next = await writtenBatches(writer)) {
     if (writer.isPaused()) return 'paused';
     const refusal = await writeUntilRefused(writer, next);
@@ -126,20 +130,25 @@ async function writeUntilRefused(
   }
 }
 
-/** Looks at each znode whose first write is among these. A refusal names only one, and a client can have written thousands. */
+/**
+ * Looks at each znode that is still to be begun, and at the one that an earlier transaction has begun. A refusal names
+ * only one, and a client can have written thousands.
+ */
 async function findClientWrites(
   { connection, writes }: BatchWriter,
   pending: Batch,
 ): Promise<readonly ClientWrite[]> {
   const found = await askForEach(pending, async (write): Promise<readonly ClientWrite[]> => {
-    const { path, present } = workOfWrite(writes.work, write);
-    if (write.kind === 'count' || (write.kind === 'set' && write.version !== present?.version)) return [];
+    const { path, present, value } = workOfWrite(writes.work, write);
+    const isBegun = write.kind === 'set' && write.version !== present?.version;
+    if (write.kind === 'count' || (isBegun && write !== pending[0])) return [];
     const now = await readPresentZnode(connection, path);
-    if (present === null) return now === null ? [] : [{ kind: 'created', path }];
+    if (write.kind === 'create') return now === null ? [] : [{ kind: 'created', path }];
     if (now === null) return [{ kind: 'deleted', path }];
-    return now.kind === 'read' && now.mzxid === present.mzxid
-      ? []
-      : [{ kind: 'changed', path: clientPath(path) }];
+    const isUntouched = isBegun
+      ? now.kind === 'unread' || isSameValue(now.value, value)
+      : now.kind === 'read' && now.mzxid === present?.mzxid;
+    return isUntouched ? [] : [{ kind: 'changed', path: clientPath(path) }];
   });
   return found.flat();
 }
