@@ -107,7 +107,7 @@ async function summary(home: string, run: string): Promise<z.infer<typeof summar
     ...(recoveryOf(plan) === null ? {} : { isRecovery: true }),
     ...(plan.restore === undefined ? {} : { isRestore: true }),
     cluster,
-    stages: `${done} of ${plan.stages.length}`,
+    stages: plan.restore !== undefined ? '-' : `${done} of ${plan.stages.length}`,
   };
 }
 

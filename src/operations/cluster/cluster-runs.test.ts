@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkout, scratchFolder } from '../../../test/shell/releases/samples.js';
 import { serverPlace } from '../../cluster-file/cluster-identity.js';
-import { historyOfCluster } from './cluster-runs.js';
+import { historyOfCluster, runOfCluster } from './cluster-runs.js';
+import { runFolder } from '../../engine/journal/run-folder.js';
+import { recordAbandoned } from '../../engine/lifecycle/abandon.js';
 
 const members = ['zk1', 'zk2', 'zk3'];
 /** Two finished runs on these hosts, the older one first. */
@@ -27,4 +29,16 @@ test.each([
   const placeOf = (address: string) => serverPlace({ transport: 'ssh' }, address, port);
   const history = await historyOfCluster(home, { file: '/other.yaml', members, placeOf });
   expect(history.map(({ folder }) => folder.run)).toEqual(found.map((index) => runs[index]?.run));
+});
+
+test('a restore belongs to the history of its cluster only until it ends, but is still found by its name', async () => {
+  const folder = runFolder(scratchFolder(), '20270104-052536-5821');
+  const home = join(folder.path, '../..');
+  cpSync(join(checkout, 'test/fixtures/killed-restore'), folder.path, { recursive: true });
+  const placeOf = (address: string) => serverPlace({ transport: 'ssh' }, address, 2181);
+  const cluster = { file: '/srv/ops/home/lab/cluster.yaml', members: ['zk1', 'zk2', 'zk3'], placeOf };
+  expect(await historyOfCluster(home, cluster)).toHaveLength(1);
+  await recordAbandoned({ now: Date.now, by: 'ann' }, folder, 'ended');
+  expect(await historyOfCluster(home, cluster)).toEqual([]);
+  expect(await runOfCluster(home, cluster, folder.run)).not.toBeNull();
 });

@@ -1,6 +1,6 @@
 // What `succession restore` shows before it asks, and what its report says.
 
-import type { OfferedCommand } from '../../engine/contract/next-command.js';
+import { type OfferedCommand, spell } from '../../engine/contract/next-command.js';
 import { compact } from '../../model/compact.js';
 import { duration } from '../../model/duration.js';
 import { capital, countWords } from '../../model/wording.js';
@@ -130,16 +130,34 @@ export function restoreFacts(report: RunReport, restore: Restore, toDo: Answer):
     more: 'The run has left their writes as they are.',
     tone: 'warn',
   };
-  const check = {
-    text: 'Check the application',
-    more: 'It can need a restart: see `succession help undo-a-deletion`.',
-  };
   return [
     { label: 'Change', ...change },
     { label: 'Service', text: 'The run has stopped no server', more: '' },
     ...(conflicts === 0 ? [] : [{ label: 'Data', ...clients }]),
-    { label: 'To do', ...(status === 'finished' ? check : toDo) },
+    { label: 'To do', ...restoreToDo(report, toDo) },
   ];
+}
+
+function restoreToDo({ status, run }: RunReport, usual: Answer): Answer {
+  switch (status) {
+    case 'finished':
+      return {
+        text: 'Check the application',
+        more: 'It can need a restart: see `succession help undo-a-deletion`.',
+      };
+    case 'paused':
+    case 'interrupted':
+      return { ...usual, more: `${spell({ kind: 'resume', run })}.` };
+    case 'abandoned':
+      return {
+        text: 'Check the subtree',
+        more: 'It can lack znodes, and have lower versions and counters.',
+        tone: 'warn',
+      };
+    case 'running':
+    case 'stopped':
+      return usual;
+  }
 }
 
 const clientWords: Readonly<Record<ClientWrite['kind'], string>> = {

@@ -161,7 +161,6 @@ test(
     // The version of `d` is the planned one again, but the znode is another.
     await lab.commit([deletion(d), creation(d, 'anew')]);
     await beginKilled(lab.home, { begins: 'task-done begin' }, args).end;
-    (await import('node:fs')).cpSync(join(lab.home, 'runs'), '/tmp/restore-sample', { recursive: true }); // TEMP
     await lab.commit([setting(a, 'mine'), deletion(d), creation(d, 'mine')]);
     const resumed = await run(lab.home, 'resume');
     expect(resumed.out, resumed.err).toContain('Clients have written 2 znodes meanwhile');

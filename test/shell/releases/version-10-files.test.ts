@@ -1,12 +1,19 @@
 // test/fixtures/ended-sessions is `recover --from-file` on real servers, with the operator's host and folder renamed.
 // test/fixtures/raised-heap is `apply --restart` after an edit of java.env and zoo.cfg on real hosts, renamed likewise.
 // test/fixtures/restart-together is the plan of `apply --restart --allow-outage`, as the planner has made it without servers.
+// test/fixtures/killed-restore is `restore --overwrite` on real servers, killed before its first transaction, and renamed likewise.
 // Never edit them: every later release must read them, and no earlier one may misread them.
 
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import * as z from 'zod';
+import {
+  loadClientWrites,
+  loadOverwritten,
+  loadWrites,
+  restoreFiles,
+} from '../../../src/servers/restore/restore-files.js';
 import { acceptedBy, checkout, jsonOf, publishedSchema, scratchFolder, succession } from './samples.js';
 
 test('the stored restore that has ended the sessions opens, and the schemas of 0.4.0 refuse it', async () => {
@@ -52,4 +59,35 @@ test('the stored plan that restarts all servers at once verifies, and the schema
   const file = join(checkout, 'test/fixtures/restart-together/plan.json');
   expect((await succession(scratchFolder(), 'verify', file)).status).toBe(0);
   expect(acceptedBy('126289b4', 'plan', jsonOf(readFileSync(file, 'utf8')))).toBe(false);
+});
+
+test('the stored restore of a subtree opens with its values, and the schemas of 0.4.0 refuse it', async () => {
+  const folder = join(checkout, 'test/fixtures/killed-restore');
+  const plan = jsonOf(readFileSync(join(folder, 'plan.json'), 'utf8'));
+  const records = readFileSync(join(folder, 'journal.jsonl'), 'utf8').trimEnd().split('\n').map(jsonOf);
+  expect(publishedSchema('plan').parse(plan)).toMatchObject({ schema: 'succession.plan/10' });
+  for (const record of records) publishedSchema('journal-record').parse(record);
+  const home = scratchFolder();
+  cpSync(folder, join(home, 'runs', z.object({ run: z.string() }).parse(records[0]).run), {
+    recursive: true,
+  });
+  const { out } = await succession(home, 'show', '-o', 'markdown');
+  expect(
+    ['not all znodes are written', 'overwritten.jsonl', 'rollback'].map((text) => out.includes(text)),
+  ).toEqual([true, true, false]);
+  expect(await succession(home, 'verify', join(folder, 'plan.json'))).toMatchObject({ status: 2 });
+
+  const files = restoreFiles(folder);
+  const { work, batches } = await loadWrites(files.writes);
+  expect([work.map(({ value }) => value?.toString()), batches.length]).toEqual([['good', 'good', 'good'], 1]);
+  expect((await loadOverwritten(files.overwritten)).map(({ value }) => value?.toString() ?? null)).toEqual([
+    'bad',
+    null,
+    'anew',
+  ]);
+  expect(await loadClientWrites(files.clientWrites)).toEqual([]);
+  expect([
+    acceptedBy('126289b4', 'plan', plan),
+    acceptedBy('126289b4', 'journal-record', records[0]),
+  ]).toEqual([false, false]);
 });
