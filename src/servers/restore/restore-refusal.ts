@@ -38,7 +38,7 @@ const words: Readonly<Record<RestoreObstacle['kind'], readonly [cause: string, r
   ],
   quota: [
     'it has a hard quota',
-    'raise the quota with `setquota` of zkCli.sh, or restore to another path with --to PATH',
+    'raise the quota with ZooKeeper’s `setquota`, or restore to another path with --to PATH',
   ],
   acl: ['the servers refuse its access list', 'give the servers the `authProvider` of its scheme'],
   ttl: [

@@ -161,7 +161,7 @@ function outcomeOf({ ensemble, context }: RestoreWork, error: unknown): Outcome 
   const remedies: Partial<Record<ZooKeeperError['code'], string>> = {
     NONODE: `the run can't tell what it has written, so ${anew}`,
     NOAUTH: 'give our login the rights to create and to write there',
-    QUOTAEXCEEDED: 'raise the quota of that path with `setquota` of zkCli.sh',
+    QUOTAEXCEEDED: 'raise the quota of that path with ZooKeeper’s `setquota`',
   };
   const remedy = remedies[error.code] ?? accessRemedy(error, ensemble.reach);
   return remedy === null

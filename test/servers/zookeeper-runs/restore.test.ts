@@ -23,6 +23,7 @@ import {
   setting,
 } from '../../support/zookeeper/restore-lab.js';
 import { writeAtOnce } from '../../../src/clients/zookeeper/multi.js';
+import { mixedTreeFolder } from '../../support/zookeeper/mixed-tree.js';
 
 const slow = { timeout: 600_000 };
 const times = <Item>(count: number, make: (index: number) => Item): Item[] =>
@@ -208,6 +209,9 @@ test(
     );
     expect(await refusal(5, '/full')).toContain('it allows 4 znodes, and the restore needs 6');
     expect(await refusal(5, '/absent', '--before', moment)).toContain('the source has no znode /absent');
+    expect(await refusal(5, '/', '--from-folder', mixedTreeFolder, '--to', '/copy')).toContain(
+      'it has a time to live',
+    );
     for (const args of [['/zookeeper/quota'], ['/succession'], ['/full', '--to', '/zookeeper/x']])
       expect(await refusal(2, ...args)).toContain('neither reads nor writes');
     expect((await lab.namesOn('zk1', '/')).toSorted()).toEqual(['closed', 'full', 'secret', 'zookeeper']);
@@ -233,5 +237,80 @@ test(
     expect(
       (await Promise.all(members.map(lab.observe))).map(({ digestMismatches }) => digestMismatches),
     ).toEqual([0, 0, 0]);
+  },
+);
+
+test(
+  'on 3.4, the largest single transaction reaches all members, and a long restore outlasts Ctrl-C and a new leader',
+  slow,
+  async () => {
+    const lab = await restoreLab('3.4.14');
+    const kinds = await lab.command(
+      'restore',
+      '/',
+      '--from-folder',
+      mixedTreeFolder,
+      '--to',
+      '/copy',
+      '--dry-run',
+    );
+    expect([kinds.status, kinds.err]).toEqual([5, expect.stringContaining('it is a container')]);
+
+    // With 10 more bytes in each value, these need two transactions.
+    await lab.commit(
+      [creation('/full')],
+      times(10, (index) => creation(`/full/${index}`, Buffer.alloc(104_775))),
+    );
+    await lab.asApp((app) => removeBelow(app, '/full'));
+    const epoch = await lab.epochOn('zk1');
+    expect((await lab.restore('/full')).restore?.transactions).toBe(1);
+    await lab.expectNodes(members, '/full', 10);
+    expect(await lab.epochOn('zk1')).toBe(epoch);
+
+    await lab.commit(
+      [creation('/long', 'top', appAcl), creation('/long/a')],
+      ...times(20, () =>
+        times(2000, () => [creation('/long/b'), deletion('/long/b'), setting('/long/a', 'v')]).flat(),
+      ),
+    );
+    const source = await lab.copyFiles();
+    const untilWritten = (count: number) =>
+      lab.on('zk2', async (connection) => {
+        const written = () =>
+          readWholeNode(connection, '/succession/restore').then(
+            ({ version }) => version,
+            () => 0,
+          );
+        for (const first = await written(); (await written()) < first + count;);
+      });
+    const first = begin(lab.home, [
+      'restore',
+      '/long',
+      '--cluster',
+      lab.lab.clusterFile,
+      '--from-folder',
+      source,
+      '--to',
+      '/copy',
+      '--confirm',
+      'test',
+    ]);
+    await untilWritten(1);
+    first.child.kill('SIGINT');
+    const paused = await first.end;
+    expect([paused.status, paused.err.includes('rollback')], paused.err).toEqual([4, false]);
+    const leader = await lab.leaderOf(members);
+    const second = begin(lab.home, ['resume', '-o', 'json']);
+    await untilWritten(2);
+    await lab.order('kill', leader);
+    expect(finishedReport(await second.end).tasks.at(1)?.outputs.restored).toEqual({
+      created: 2,
+      overwritten: 0,
+      clientWrites: [],
+    });
+    await lab.start(leader);
+    expect(await lab.loadedFrom(await lab.copyFiles(), '/copy')).toEqual(
+      await lab.loadedFrom(source, '/long'),
+    );
   },
 );
