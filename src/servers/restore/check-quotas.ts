@@ -8,7 +8,7 @@ import type { RestoreObstacle } from './check-rights.js';
 import type { PresentZnode, ZnodeWork } from './plan-changes.js';
 
 /** The values of the two znodes of a quota, such as `count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=5`. */
-export interface Quota {
+export interface ZnodeQuota {
   readonly path: string;
   readonly limits: string;
   readonly stats: string;
@@ -18,7 +18,11 @@ const quotaRoot = '/zookeeper/quota';
 const [limitsName, statsName] = ['zookeeper_limits', 'zookeeper_stats'];
 
 /** The quotas above and within `top`. A quota outlives its znode. Rejects with a `ZooKeeperError`. */
-export async function readQuotas(connection: Connection, top: string, path = ''): Promise<readonly Quota[]> {
+export async function readZnodeQuotas(
+  connection: Connection,
+  top: string,
+  path = '',
+): Promise<readonly ZnodeQuota[]> {
   const read = async (name: string): Promise<string> =>
     (await readNode(connection, `${quotaRoot}${path}/${name}`)).value.toString();
   try {
@@ -29,7 +33,7 @@ export async function readQuotas(connection: Connection, top: string, path = '')
     for (const name of names.filter((one) => one !== limitsName && one !== statsName)) {
       const child = `${path}/${name}`;
       if (isInSubtree(child, top) || isInSubtree(top, child))
-        quotas.push(...(await readQuotas(connection, top, child)));
+        quotas.push(...(await readZnodeQuotas(connection, top, child)));
     }
     return quotas;
   } catch (error) {
@@ -40,7 +44,7 @@ export async function readQuotas(connection: Connection, top: string, path = '')
 
 /** Pure. It also counts what the run needs only within a transaction. */
 export function exceededQuotas(
-  quotas: readonly Quota[],
+  quotas: readonly ZnodeQuota[],
   work: readonly ZnodeWork[],
   present: ReadonlyMap<string, PresentZnode>,
 ): readonly RestoreObstacle[] {

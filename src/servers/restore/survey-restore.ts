@@ -17,7 +17,7 @@ import type { RecoveryRequest } from '../recovery/recovery-request.js';
 import type { ReadingHosts } from '../recovery/source/read-sources.js';
 import type { SourceRefused } from '../recovery/source/source-choices.js';
 import type { FullZnode } from '../storage/tree/read-znodes.js';
-import { exceededQuotas, readQuotas } from './check-quotas.js';
+import { exceededQuotas, readZnodeQuotas } from './check-quotas.js';
 import { checkRights, isKeyEntry } from './check-rights.js';
 import { planBatches } from './plan-batches.js';
 import { planChanges } from './plan-changes.js';
@@ -137,7 +137,7 @@ async function planWrites(
         'a login without the right `admin` sees no hashes, so it can’t compare them',
       ],
     );
-  const quotas = exceededQuotas(await readQuotas(connection, storedPath(to)), needed, present);
+  const quotas = exceededQuotas(await readZnodeQuotas(connection, storedPath(to)), needed, present);
   if (quotas.length > 0) return obstacleRefusal(quotas);
   const { obstacles, key, work } = await checkRights(connection, needed, present, cluster.zookeeper.version);
   if (obstacles.length > 0) return obstacleRefusal(obstacles);
