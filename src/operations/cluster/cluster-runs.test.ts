@@ -35,8 +35,11 @@ test('a restore belongs to the history of its cluster only until it ends, but is
   const folder = runFolder(scratchFolder(), '20270104-052536-5821');
   const home = join(folder.path, '../..');
   cpSync(join(checkout, 'test/fixtures/killed-restore'), folder.path, { recursive: true });
-  const placeOf = (address: string) => serverPlace({ transport: 'ssh' }, address, 2181);
-  const cluster = { file: '/srv/ops/home/lab/cluster.yaml', members: ['zk1', 'zk2', 'zk3'], placeOf };
+  const cluster = {
+    file: '/srv/ops/home/lab/cluster.yaml',
+    members: ['zk1', 'zk2', 'zk3'],
+    placeOf: (address: string) => serverPlace({ transport: 'ssh' }, address, 2181),
+  };
   expect(await historyOfCluster(home, cluster)).toHaveLength(1);
   await recordAbandoned({ now: Date.now, by: 'ann' }, folder, 'ended');
   expect(await historyOfCluster(home, cluster)).toEqual([]);

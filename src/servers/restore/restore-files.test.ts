@@ -21,6 +21,7 @@ test('kept values are read as they were, and a damaged file is refused without a
       }) as const,
   );
   expect(await hasOverwrittenValues(file)).toBe(false);
+  await expect(loadOverwritten(file)).rejects.toThrow(RestoreFileError);
   await saveOverwritten(file, znodes);
   expect(await hasOverwrittenValues(file)).toBe(true);
   const loaded = await loadOverwritten(file);

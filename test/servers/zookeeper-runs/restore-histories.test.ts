@@ -11,6 +11,8 @@ import { creation, members, restoreLab, writeHistory } from '../../support/zooke
 
 const isLasting = (line: string): boolean => !line.includes(' ephemeral ');
 
+const zxidOf = (name: string): number => Number.parseInt(name.slice('snapshot.'.length), 16);
+
 test.for(['3.4.14', '3.8', '3.10.0'])('a seeded history on %s', { timeout: 600_000 }, async (version) => {
   const hasKinds = version !== '3.4.14';
   const lab = await restoreLab(version, ['snapCount=400', 'extendedTypesEnabled=true']);
@@ -53,7 +55,6 @@ test.for(['3.4.14', '3.8', '3.10.0'])('a seeded history on %s', { timeout: 600_0
   // An older snapshot, and more of the logs.
   const snapshots = readdirSync(join(source, 'version-2')).filter((name) => name.startsWith('snapshot.'));
   expect(snapshots.length).toBeGreaterThan(4);
-  const zxidOf = (name: string): number => Number.parseInt(name.slice('snapshot.'.length), 16);
   for (const name of snapshots.sort((a, b) => zxidOf(a) - zxidOf(b)).slice(-2))
     rmSync(join(source, 'version-2', name));
   await lab.restore('/app', '--from-folder', source, '--to', '/copies/app');

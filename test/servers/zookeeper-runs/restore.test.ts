@@ -30,6 +30,8 @@ const times = <Item>(count: number, make: (index: number) => Item): Item[] =>
   Array.from({ length: count }, (_, index) => make(index));
 const item = (index: number): string => `/queue/item-${String(index).padStart(10, '0')}`;
 
+const limits = (count: number): string => `count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=${count}`;
+
 test(
   'a killed restore continues without its source, and clients that write meanwhile win',
   slow,
@@ -183,7 +185,6 @@ test(
       return end.err;
     };
     const quota = '/zookeeper/quota/full';
-    const limits = (count: number): string => `count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=${count}`;
     const children = times(5, (index) => `/full/${index}`);
     await lab.commit(
       [creation('/closed', '', readableAcl), creation('/closed/a'), creation('/secret', 'old', appAcl)],

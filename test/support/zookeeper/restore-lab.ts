@@ -90,6 +90,10 @@ export async function restoreLab(version: string, settings: readonly string[] = 
   };
 }
 
+const refused = (error: unknown): void => {
+  if (!hasCode(error, 'NONODE', 'NODEEXISTS')) throw error;
+};
+
 /** Random writes below `top`, of which many are refused. Each container keeps a child, so that no server deletes it. */
 export async function writeHistory(
   connection: Connection,
@@ -128,9 +132,6 @@ export async function writeHistory(
     if (kind === 1) return createNode(connection, `${path()}/e-`, Buffer.alloc(0), 'ephemeral-sequential');
     if (kind === 2) return createNode(connection, path(), Buffer.from('plain'), 'persistent');
     return writeAtOnce(connection, parts());
-  };
-  const refused = (error: unknown): void => {
-    if (!hasCode(error, 'NONODE', 'NODEEXISTS')) throw error;
   };
   for (let done = 0; done < writes; done += 20)
     await Promise.all(Array.from({ length: 20 }, () => write().catch(refused)));
