@@ -25,6 +25,7 @@ import {
 } from '../text/document.js';
 import { clientSentences, damageSentences, isSourceDisk, neverStartSentences } from './recovery-warnings.js';
 import { originBlocks, cutSections } from './source-details.js';
+import { changesSection } from './changes-section.js';
 import { recoveredMastersSection } from './masters-section.js';
 import { typedCommand } from '../../model/shell-word.js';
 
@@ -59,6 +60,7 @@ export function recoveryDocument(
       ]),
     ],
     sections: [
+      ...changesSection(recovery.changes),
       ...cutSections(recovery),
       ...section('Surviving disks', diskTable(recovery.disks, recovery.source)),
       ...section(

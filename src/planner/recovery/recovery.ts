@@ -1,6 +1,7 @@
 // What the plan of a recovery stores: the hosts that are lost, the disks that survived, and the data that it keeps.
 
 import * as z from 'zod';
+import { treeChangesSchema } from './tree-changes.js';
 import { mesosLogFateSchema } from './mesos-logs.js';
 
 const address = z.string().min(1);
@@ -170,6 +171,8 @@ export const recoverySchema = z.object({
   sessions: sessionChoiceSchema.optional(),
   /** In the source, as `srvr` counts them. Absent: its tree was not read. */
   znodes: count.optional(),
+  /** Against the present tree. Absent: the source is that tree, or a release up to 0.4.0 has made the plan. */
+  changes: treeChangesSchema.optional(),
   /** All hosts of `--gone`. Unlike `Plan.gone`, they can be observers, or new members of an unfinished run. */
   gone: addresses,
   /** The hosts that answer, and have or had a server of this ensemble. The run stops all of them. */

@@ -10,6 +10,7 @@ import { givesUpWrites, sessionChoice } from '../../../planner/recovery/sessions
 import { ownLogin } from '../../host/access/client-access.js';
 import type { NextOptions } from '../../member/next-start/next-options.js';
 import type { Tree } from '../../storage/tree/read-tree.js';
+import { changedZnodes } from './changed-znodes.js';
 import { heapProblems, loadProblems, needsHeap } from './check-load.js';
 import { loginVerdict } from '../../checks/security/check-login.js';
 import type { CheckedSource } from '../source/find-source.js';
@@ -30,7 +31,7 @@ export interface TreeSubject extends Pick<Recovery, 'leaders'> {
   readonly nextOptions?: ReadonlyMap<Address, NextOptions>;
 }
 
-export interface ExaminedTree extends Pick<Recovery, 'znodes'> {
+export interface ExaminedTree extends Pick<Recovery, 'znodes' | 'changes'> {
   readonly sessions: SessionChoice;
   readonly problems: readonly HostProblem[];
 }
@@ -40,6 +41,14 @@ const quickBytes = 32 * 1024 ** 2;
 
 /** Never throws because of a host. */
 export async function examineTree(hosts: ReadingHosts, subject: TreeSubject): Promise<ExaminedTree> {
+  const tree = await checkSourceTree(hosts, subject);
+  // A refusal shows no plan.
+  const isRefused = tree.problems.some(({ kind }) => kind === 'fault');
+  const changes = isRefused ? null : await changedZnodes(hosts, { ...subject, znodes: tree.znodes });
+  return changes === null ? tree : { ...tree, changes };
+}
+
+async function checkSourceTree(hosts: ReadingHosts, subject: TreeSubject): Promise<ExaminedTree> {
   const { request, survivors, targets, leaders, nextOptions } = subject;
   const { source, content, passedOver } = subject.source;
   const recovery = { source, leaders, disks: survivors.map((host) => host.content.disk) };
