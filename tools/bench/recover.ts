@@ -1,6 +1,6 @@
-// `npm run bench:recover [MEGABYTES] [ROUNDS] [backup|recovery]`. backup.ts has the first part.
+// `npm run bench:recover [MEGABYTES] [ROUNDS] [backup|restore|recovery]`. backup.ts and restore.ts have the first two parts.
 //
-// In the second part, two of three hosts are lost. Measures the time from the start of
+// In the last part, two of three hosts are lost. Measures the time from the start of
 // `succession recover` to the first acknowledged write, beside a script that copies the same files to the same hosts
 // through this machine, and starts the servers. Both use a real sshd on loopback addresses.
 
@@ -23,6 +23,7 @@ import { testLab } from '../../test/support/zookeeper/lab.js';
 import { testSshd } from '../../test/support/zookeeper/ssh-server.js';
 import { backupTable, secondsCell } from './backup.js';
 import { signal, sleep } from './measure.js';
+import { restoreTables } from './restore.js';
 import { median } from './rounds.js';
 
 const [megabytes = 1000, rounds = 3] = process.argv.slice(2, 4).map(Number);
@@ -33,9 +34,13 @@ const [lost, survivor, added] = [['zk1', 'zk2'], 'zk3', ['zk4', 'zk5']] as const
 const succession = join(import.meta.dirname, '../../bin/succession');
 
 process.env['_JAVA_OPTIONS'] = '-Xmx2g';
-if (only !== 'recovery')
+const asksFor = (part: string): boolean => part === (only ?? part);
+if (asksFor('backup'))
   writeFileSync(1, `${markdownTable(await backupTable(megabytes, rounds)).join('\n')}\n\n`);
-if (only === 'backup') process.exit();
+if (asksFor('restore'))
+  for (const table of await restoreTables(megabytes, rounds))
+    writeFileSync(1, `${markdownTable(table).join('\n')}\n\n`);
+if (!asksFor('recovery')) process.exit();
 
 const { home, lab, end } = await testLab([...lost, survivor], added, null, 2000, { idPolicy: 'explicit' });
 const { cluster, directory } = lab;

@@ -1,10 +1,12 @@
-// `succession restore` under real Kafka, whose brokers and producer keep running.
+// `succession restore` under real Kafka, whose brokers and producer keep running, beside two applications that use kazoo.
 // @module-tag long
 
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { deleteNode, readNode } from '../../../src/clients/zookeeper/client.js';
 import { removeBelow } from '../../../src/clients/zookeeper/node-tree.js';
 import { viewOf } from '../../../src/platforms/zookeeper/observe/host-view.js';
+import { converse } from '../../support/zookeeper/history/known-history.js';
 import { kafkaBrokers } from '../../support/zookeeper/kafka.js';
 import { members, restoreLab } from '../../support/zookeeper/restore-lab.js';
 import { freePort } from '../../support/zookeeper/ssh-server.js';
@@ -28,6 +30,14 @@ test(
           .toMatch(isr);
     };
 
+    const kazoo = converse('/usr/bin/python3', [
+      join(import.meta.dirname, '../../support/zookeeper/kazoo_applications.py'),
+      zookeeper,
+    ]);
+    expect([await kazoo('put 10'), await kazoo('take 7')]).toEqual([
+      'entry-100-0000000009',
+      [0, 1, 2, 3, 4, 5, 6],
+    ]);
     expect(await kafka.send('old')).toBe(100);
     // That raises the versions of the partitions' states.
     await kafka.stop(0);
@@ -47,5 +57,14 @@ test(
     expect(await kafka.send('old')).toBe(100);
     await kafka.start(1);
     await untilInSync(/"isr":\[\d,\d]/);
+    expect([await kafka.read('old'), await kafka.read('new')]).toEqual([300, 100]);
+
+    await lab.on('zk1', (connection) => removeBelow(connection, '/queue'));
+    await lab.restore('/queue');
+    expect([await kazoo('put 2'), await kazoo('take 5')]).toEqual([
+      'entry-100-0000000011',
+      [7, 8, 9, 10, 11],
+    ]);
+    expect(await kazoo('check')).toEqual({ hasWritten: true, lost: 0, failed: [], states: [] });
   },
 );

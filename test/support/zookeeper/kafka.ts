@@ -62,5 +62,7 @@ export async function kafkaBrokers(folder: string, zookeeper: string, endpoints:
     folderOf,
     /** Creates the topic if necessary. The answer: how many of 100 records were acknowledged. */
     send: producer,
+    /** How many records of the topic a new consumer gets. */
+    read: (topic: string) => producer(`read ${topic}`),
   };
 }
