@@ -16,7 +16,7 @@ export const dcosAsideFolder = '/var/lib/dcos/set-aside';
 export function setAsideAdvice(storage: DataStorage, hosts: string): string {
   switch (storage) {
     case 'data-folders':
-      return `on ${hosts}, while no server runs there, rename version-2 in dataDir and in dataLogDir (of a container: in its volumes) to an unused name, such as version-2.old`;
+      return `on ${hosts}, while no server runs there, rename version-2 both in dataDir and in dataLogDir (as the members have them; of a container: in its volumes) to an unused name, such as version-2.old`;
     case 'claims':
       return `set the volumes of ${hosts} aside, as \`succession help kubernetes set-a-volume-aside\` shows`;
     case 'dcos-folders':

@@ -4,7 +4,11 @@ import { notContained } from '../servers/storage/history/comparison-result.js';
 import type { Catalogue, CatalogueScope } from './backup/read-catalogue.js';
 import { deletionReview, refuseNewRisks } from './delete-backup.js';
 
-const scope = { cluster: { name: 'test' }, file: '', hosts: ['zk1', 'zk2'] } as unknown as CatalogueScope;
+const scope = {
+  cluster: { name: 'test' },
+  hosts: ['zk1', 'zk2'],
+  onFormerHosts: [{ name: 'r3', host: 'zk0' }],
+} as unknown as CatalogueScope;
 
 function copy(name: string, changes: Partial<DescribedCopy> = {}): DescribedCopy {
   const stored = { name, kind: 'kept-disk', folders: [], isRestorable: true, givenUp: null } as const;
@@ -39,6 +43,14 @@ test('a run that can need any copy is a risk', () => {
 
 test.each(['r2', '', '..', '../version-2', '*', 'r1/'])("the name '%s' is not in the catalogue", (name) => {
   expect(() => review(name, [copy('r1')])).toThrow(problem('bad-input'));
+});
+
+test('a name that only a former member can have leads to that host', () => {
+  const line = expect.stringContaining('succession backups delete r3 --on zk0') as unknown;
+  const lines = expect.arrayContaining([line]) as unknown;
+  expect(() => review('r3', [])).toThrow(
+    expect.objectContaining({ problem: { kind: 'bad-input', lines } }) as Error,
+  );
 });
 
 test('a missing name is not the fault of the operator if a host was not read', () => {

@@ -14,7 +14,7 @@ import {
   readCatalogue,
   withOpenDisks,
 } from './backup/read-catalogue.js';
-import { endingLines, runThatNeeds } from './backup/unfinished-runs.js';
+import { waysToEndRun, runThatNeeds } from './backup/unfinished-runs.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator } from './operator.js';
 import { badInput, type Failed, notAsExpected, refuseIfAborted } from './problem.js';
@@ -77,7 +77,9 @@ export function deleteBackup(
           })),
         );
         const unread = new Map([...shown.list.unread, ...catalogue.unread].map((one) => [one.host, one]));
-        return { kind: 'ended', hosts: await Promise.all(deletions), unread: [...unread.values()] };
+        const hosts = await Promise.all(deletions);
+        for (const line of formerHostLines(shown.list, name, request.cluster ?? '')) context.warn(line);
+        return { kind: 'ended', hosts, unread: [...unread.values()] };
       });
     },
   );
@@ -91,12 +93,13 @@ export function deletionReview(
   clusterFile: string,
 ): DeletionReview {
   const list = backupListOf(scope, catalogue);
-  if (list.backups.length === 0) throw notInCatalogue(catalogue, name, clusterFile);
+  if (list.backups.length === 0)
+    throw notInCatalogue(catalogue, name, clusterFile, formerHostLines(list, name, clusterFile));
   const [needing] = list.backups.flatMap((copy) => runThatNeeds(copy, catalogue.runs) ?? []);
   if (needing !== undefined)
     throw notAsExpected(
-      `The unfinished run ${needing.run} needs ${name}. Nothing was deleted.`,
-      ...endingLines(needing, clusterFile),
+      `The unfinished run ${needing.run} needs ${name === needing.run ? 'its own copy' : name}. Nothing was deleted.`,
+      ...waysToEndRun(needing, clusterFile),
     );
   const losses = (
     [
@@ -112,12 +115,32 @@ export function deletionReview(
   return { list, risks: [...losses, ...catalogue.doubts] };
 }
 
-function notInCatalogue({ hosts, unread }: Catalogue, name: string, clusterFile: string): Error {
+/** The commands for the copies of this name on hosts that were not asked. */
+function formerHostLines(
+  { onFormerHosts }: BackupList,
+  name: string,
+  clusterFile: string,
+): readonly string[] {
+  return onFormerHosts
+    .filter((copy) => copy.name === name)
+    .map(
+      ({ host }) =>
+        `The former member ${host} can still have it. To delete it there: ${spell({ kind: 'delete-backup', name, host }, clusterFile)}`,
+    );
+}
+
+function notInCatalogue(
+  { hosts, unread }: Catalogue,
+  name: string,
+  clusterFile: string,
+  more: readonly string[],
+): Error {
   const names = [...new Set(hosts.flatMap((host) => host.names))];
   const rest = names.find((one) => one === `${name}.deleted.partial`);
   return (unread.length === 0 ? badInput : notAsExpected)(
     `No host that was read has a backup or kept disk '${name}'. Nothing was deleted.${rest === undefined ? didYouMean(name, names) : ` An interrupted deletion has left ${rest}.`}`,
     ...unread.map(({ host, reason }) => `  ${host} was not read: ${reason}`),
+    ...more.map((line) => `  ${line}`),
     `  To see their names: ${spell({ kind: 'backups' }, clusterFile)}`,
   );
 }

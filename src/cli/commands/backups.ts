@@ -38,7 +38,13 @@ export function backupsCommand(program: Program): Command {
     .example('Free the space of one', 'succession backups delete 20261123-063144-9f3a')
     .note('Exit status 5: a host was not read, and can have further copies.')
     .addCommand(deleteCommand(program))
+    .allowExcessArguments()
     .action(async ({ cluster, on }: BackupsOptions, command: Command) => {
+      if (command.args.length > 0)
+        throw badInput(
+          '`succession backups` lists all copies, and takes no name.',
+          `  To delete one: ${spell({ kind: 'delete-backup', name: 'NAME' }, cluster)}`,
+        );
       const context = program.context(command);
       const { home, terminal, details: hasDetails } = context;
       const { list } = unlessFailed(
@@ -53,7 +59,7 @@ export function backupsCommand(program: Program): Command {
 
 function deleteCommand(program: Program): Command {
   return withScope(new EnvironmentCommand('delete'))
-    .description('Delete a backup or a kept disk on each host that has it. It first compares it, and asks.')
+    .description('Delete a backup or a kept disk on each member that has it. It first compares it, and asks.')
     .argument('<name>', 'its name in the list of `succession backups`')
     .option('-y, --yes', 'delete without the question, if the ensemble has all its writes')
     .option('--confirm <name>', 'name of the cluster, to accept the loss of writes that only this copy has')
@@ -70,15 +76,16 @@ function deleteCommand(program: Program): Command {
         await untilSignal((signal) => deleteBackup({ ...request, signal }, terminalOperator(context), ask)),
       );
       if (end.kind === 'declined') throw new CommandError(exitStatus.stopped, ['Nothing was deleted.']);
-      for (const { host, freedBytes } of end.hosts.filter(({ fault }) => fault === null))
+      const cleared = end.hosts.filter(({ fault }) => fault === null);
+      for (const { host, freedBytes } of cleared)
         context.say(`Deleted ${name} on ${host}: ${dataSizeWords(freedBytes)} freed.`);
       const faults = [
         ...end.hosts.flatMap(({ host, fault }) => (fault === null ? [] : [`  ${host}: ${fault}`])),
         ...end.unread.map(({ host, reason }) => `  ${host} was not read: ${reason}`),
       ];
       if (faults.length > 0)
-        throw new CommandError(exitStatus.notAsExpected, [
-          `${name} can still be on these hosts:`,
+        throw new CommandError(exitStatus.stopped, [
+          `${name} ${cleared.length === 0 ? '' : `is deleted on ${formatList(cleared.map(({ host }) => host))}, but `}can still be on these hosts:`,
           ...faults,
           `  To see what is left: ${spell({ kind: 'backups' }, options.cluster)}`,
         ]);

@@ -20,7 +20,8 @@ export type NextCommand =
     }
   | { readonly kind: 'abandon' | 'approve' | 'watch' | 'show'; readonly run: string }
   | { readonly kind: 'status'; readonly isDeep?: true }
-  | { readonly kind: 'agents' | 'backup' | 'backups' | 'restore-archive' }
+  | { readonly kind: 'agents' | 'backup' | 'restore-archive' }
+  | { readonly kind: 'backups'; readonly host?: Address }
   | { readonly kind: 'delete-backup'; readonly name: string; readonly host?: Address }
   | { readonly kind: 'explain'; readonly code: string }
   /** Replaces each machine that is gone, and rebuilds the other servers. */
@@ -89,7 +90,6 @@ function wordsOf(next: NextCommand): readonly string[] {
     case 'status':
       return next.isDeep === true ? ['status --deep'] : ['status'];
     case 'agents':
-    case 'backups':
       return [next.kind];
     case 'explain':
       return ['explain', next.code];
@@ -115,6 +115,8 @@ function wordsOf(next: NextCommand): readonly string[] {
       return ['recover', ...replacements(next.lost)];
     case 'backup':
       return ['backup FILE'];
+    case 'backups':
+      return ['backups', ...optional('--on', next.host)];
     case 'delete-backup':
       return ['backups delete', next.name, ...optional('--on', next.host)];
     case 'restore-archive':

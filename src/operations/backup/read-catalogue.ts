@@ -1,6 +1,8 @@
 // Reads the backups and kept disks of all hosts of a cluster. It needs no quorum and no run folder.
 
 import { withReachabilityMonitor } from '../../clients/reachability-monitor.js';
+import { outputsOf } from '../../engine/contract/task.js';
+import type { RunWithState } from '../../engine/journal/run-folder.js';
 import { parseAddress } from '../../model/address.js';
 import { fullName } from '../../model/address-sets/short-names.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
@@ -15,6 +17,7 @@ import {
   readHostCopies,
 } from '../../servers/storage/copies/host-copies.js';
 import { clusterFile, readClusterInOutage } from '../cluster/cluster-file.js';
+import { historyOfCluster, identityOf } from '../cluster/cluster-runs.js';
 import type { OperationContext } from '../operate.js';
 import { refuseIfAborted, valueOf } from '../problem.js';
 import { readUnfinishedRuns, runThatNeeds, type UnfinishedRuns } from './unfinished-runs.js';
@@ -22,8 +25,11 @@ import { readUnfinishedRuns, runThatNeeds, type UnfinishedRuns } from './unfinis
 /** A cluster, and the hosts whose copies are wanted. */
 export interface CatalogueScope {
   readonly cluster: LiveCluster;
-  readonly file: string;
   readonly hosts: readonly Address[];
+  /** The runs of this cluster in the state folder, the oldest first. */
+  readonly history: readonly RunWithState[];
+  /** The copies that those runs have left on hosts which are no members any more. They are not read: such a host can be gone. */
+  readonly onFormerHosts: BackupList['onFormerHosts'];
 }
 
 export interface Catalogue extends UnfinishedRuns {
@@ -41,11 +47,29 @@ export async function catalogueScope(
     readClusterInOutage(context, file, monitor),
   );
   const known = [...new Set([...addressesIn(cluster.ensemble), ...cluster.hosts.listed])];
-  if (on === undefined) return { cluster, file, hosts: known };
+  const history = await historyOfCluster(context.home, identityOf(cluster, file));
+  if (on === undefined)
+    return { cluster, hosts: known, history, onFormerHosts: backupsOutside(known, history) };
   const typed = valueOf(fullName(on.trim().toLowerCase(), known, '--on'));
-  if (known.includes(typed)) return { cluster, file, hosts: [typed] };
+  if (known.includes(typed)) return { cluster, hosts: [typed], history, onFormerHosts: [] };
   const address = valueOf(parseAddress(typed, traitsOf(cluster.platform).addressKind, '--on'));
-  return { cluster: await cluster.withHosts([{ address, replaces: null }]), file, hosts: [address] };
+  return {
+    cluster: await cluster.withHosts([{ address, replaces: null }]),
+    hosts: [address],
+    history,
+    onFormerHosts: [],
+  };
+}
+
+function backupsOutside(
+  known: readonly Address[],
+  history: readonly RunWithState[],
+): BackupList['onFormerHosts'] {
+  return history.flatMap(({ state }) =>
+    (outputsOf(state).backups ?? []).flatMap(({ host }) =>
+      known.includes(host) ? [] : [{ name: state.run, host }],
+    ),
+  );
 }
 
 /** Reaches the disks of these hosts during `work`, also those of pods whose container does not run. */
@@ -95,7 +119,7 @@ export async function readCatalogue(
 
 /** The oldest first. The copies with one name stay together. Pure. */
 export function backupListOf(
-  { cluster, hosts: asked }: CatalogueScope,
+  { cluster, hosts: asked, onFormerHosts }: CatalogueScope,
   { hosts, unread, runs }: Catalogue,
 ): BackupList {
   const copies = hosts.flatMap((host) => host.copies);
@@ -108,6 +132,7 @@ export function backupListOf(
     hosts: asked,
     backups: sorted.map((copy) => listed(copy, runThatNeeds(copy, runs)?.run ?? null)),
     unread,
+    onFormerHosts,
   };
 }
 

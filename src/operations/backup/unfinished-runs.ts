@@ -8,7 +8,6 @@ import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { zookeeperLock } from '../../servers/actions/znodes/cluster-lock.js';
 import type { DescribedCopy } from '../../servers/storage/copies/host-copies.js';
-import { historyOfCluster, identityOf } from '../cluster/cluster-runs.js';
 import { deadline } from '../cluster/cluster.js';
 import type { OperationContext } from '../operate.js';
 
@@ -34,11 +33,10 @@ interface RunSigns {
 
 /** From the state folder, the lock of the cluster, and the marker files of recoveries. Read-only. */
 export async function readUnfinishedRuns(
-  { home, signal }: OperationContext,
-  { cluster, file }: { readonly cluster: LiveCluster; readonly file: string },
+  { signal }: OperationContext,
+  { cluster, history }: { readonly cluster: LiveCluster; readonly history: readonly RunWithState[] },
   { leader, recoveries }: RunSigns,
 ): Promise<UnfinishedRuns> {
-  const history = await historyOfCluster(home, identityOf(cluster, file));
   const lock =
     leader === null ? null : await zookeeperLock(cluster.reach, [leader]).holder(deadline(30_000, signal));
   const isForeign = (name: string): boolean => history.every(({ state }) => state.run !== name);
@@ -85,9 +83,11 @@ export function runThatNeeds(
 }
 
 /** How the operator ends that run. */
-export function endingLines({ run, named }: UnfinishedRun, clusterFile: string): readonly string[] {
+export function waysToEndRun({ run, named }: UnfinishedRun, clusterFile: string): readonly string[] {
   return [
-    `  Finish the run${named === null ? ', on the machine that has begun it' : ''}: ${spell({ kind: 'resume', run })}`,
+    named === null
+      ? '  Finish the run on the machine that has begun it.'
+      : `  Finish the run: ${spell({ kind: 'resume', run })}`,
     `  Or give it up: ${spell({ kind: 'abandon', run }, clusterFile)}`,
   ];
 }

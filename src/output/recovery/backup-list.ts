@@ -42,6 +42,8 @@ export const backupListSchema = z.object({
   backups: z.array(listedBackupSchema).readonly(),
   /** These hosts can have further copies. */
   unread: z.array(z.object({ host: z.string(), reason: z.string() })).readonly(),
+  /** The backups that the runs in the state folder have made on former members. These hosts were not asked. */
+  onFormerHosts: z.array(z.object({ name: z.string(), host: z.string() })).readonly(),
 });
 export type BackupList = Readonly<z.infer<typeof backupListSchema>>;
 
@@ -79,10 +81,22 @@ export function backupListDocument(
       clusterFile,
     ),
   ];
+  const ofFormer = [...new Set(listing.onFormerHosts.toReversed().map(({ host }) => host))]
+    .slice(0, shownFormerHosts)
+    .map((host) =>
+      offer(
+        { kind: 'backups', host },
+        `The former member ${host} was not asked. To list its copies`,
+        clusterFile,
+      ),
+    );
   const none = read.length === 0 ? 'No host was read' : `No backups or kept disks on ${formatList(read)}`;
   return {
     title: backups.length === 0 ? none : `Backups and kept disks of ${cluster}: ${dataSizeWords(bytes)}`,
-    blocks: [...backupBlocks(listing, view), ...(backups.length === 0 ? [] : commandBlocks(commands))],
+    blocks: [
+      ...backupBlocks(listing, view),
+      ...commandBlocks([...(backups.length === 0 ? [] : commands), ...ofFormer]),
+    ],
     sections: [],
   };
 }
@@ -115,12 +129,14 @@ export function backupBlocks(
       paragraph(`${countWords(reasons.length - shown.length, 'more reason')}: add --details`),
     ...runs.map((run) => {
       const names = new Set(backups.filter(({ neededBy }) => neededBy === run).map(({ name }) => name));
-      return paragraph(`The unfinished run ${run} needs ${formatList([...names])}.`);
+      const words = [...names].map((name) => (name === run ? 'its own copy' : name));
+      return paragraph(`The unfinished run ${run} needs ${formatList(words)}.`);
     }),
   ]);
 }
 
 const shownReasons = 3;
+const shownFormerHosts = 3;
 
 /** Each reason once. Those of `no` come first. */
 function reasonLines(backups: readonly ListedBackup[]): readonly string[] {

@@ -125,8 +125,8 @@ test('it needs no quorum and no run folder, and names a host that it could not r
   });
   expect((await lab.remove(kept, '--yes')).status).toBe(2);
   expect(await lab.remove(kept, '--confirm', 'test')).toMatchObject({
-    status: 5,
-    err: expect.stringContaining('zk3 was not read') as unknown,
+    status: 4,
+    err: expect.stringContaining('is deleted on zk1 and zk2') as unknown,
   });
   expect(members.map(lab.namesIn)).toEqual([[], [], [kept]]);
   renameSync(`${commands}.away`, commands);

@@ -44,7 +44,10 @@ export async function compareCopy(
   const answer = await compareTransactions(ensemble, owner, copy);
   if (answer.kind !== 'contained') return answer;
   if (sizes.some(({ name, hasOtherFiles }) => name === copy.name && hasOtherFiles))
-    return notContained('unknown', 'it has other files than those of ZooKeeper, and nothing compares them');
+    return notContained(
+      'unknown',
+      'its folder has further files beside version-2, and nothing compares them',
+    );
   // A step also keeps the disk of a member that has served other data than the rest. Its logs are those of the others.
   return isKeptDiskName(copy.name)
     ? notContained(

@@ -110,7 +110,7 @@ test('a hole takes no space, and a file that the server shares frees none', asyn
 
 test('the age does not depend on the clock of the host', async () => {
   const host = hostWith([inData('r1/version-2/snapshot.7')]);
-  utimesSync(host.at(inData('r1')), 1000, 1000);
+  utimesSync(host.at(inData('r1/version-2')), 1000, 1000);
   standInProgram('date', 'echo 4600');
   const [copy] = (await host.read()).copies;
   expect(Math.round((Date.now() - (copy?.createdAt ?? 0)) / 600_000)).toBe(6);

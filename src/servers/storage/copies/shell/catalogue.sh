@@ -35,7 +35,10 @@ find_copy_kind() {
 say_copy_size() {
   copy_files=$(cd "$1" && find . ! -type d -exec stat -c '%h %b %B %n' {} + 2>/dev/null) || say unreadCopy "$1"
   [ ! -L "$1" ] || copy_links=2
-  say copySize "${1##*/} $(stat -L -c '%d %Y' "$1") $(printf '%s\n' "$copy_files" | awk -v least="$copy_links" '
+  # A file that somebody adds beside it changes the time of the folder.
+  copy_dated=$1/version-2
+  [ -d "$copy_dated" ] || copy_dated=$1
+  say copySize "${1##*/} $(stat -L -c '%d %Y' "$copy_dated") $(printf '%s\n' "$copy_files" | awk -v least="$copy_links" '
     NF { all += $2 * $3; if ($1 < 2 && least < 2) own += $2 * $3 }
     NF && $0 !~ /\/version-2\/[^\/]*$/ && $0 !~ /\/(zoo\.cfg|kept-by-recovery|given-up)$/ { others++ }
     END { printf "%.0f %.0f %d", all, own, others }')"
