@@ -2,7 +2,10 @@
 
 import { resolve } from 'node:path';
 import * as z from 'zod';
+import type { Failure } from '../engine/contract/failure.js';
+import { offer } from '../engine/contract/next-command.js';
 import { writing } from '../engine/journal/journal.js';
+import { isOver } from '../engine/journal/run-state.js';
 import { plannedTasksOf } from '../engine/tasks/planned-tasks.js';
 import { addressesIn } from '../model/ensemble.js';
 import { confirmedRisks } from '../planner/confirmed-risks.js';
@@ -13,6 +16,8 @@ import type { LiveCluster } from '../platforms/contract/live-cluster.js';
 import { restoreTasks, saveRestore } from '../servers/restore/restore-tasks.js';
 import { type ReadyRestore, type RestoreRequest, surveyRestore } from '../servers/restore/survey-restore.js';
 import { clusterFile, readCluster } from './cluster/cluster-file.js';
+import { identityOf } from './cluster/cluster-runs.js';
+import { localRuns } from './cluster/local-runs.js';
 import { within } from './cluster/cluster.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
 import type { Operator, Planned } from './operator.js';
@@ -72,7 +77,7 @@ const surveyLimitMs = 24 * 3_600_000;
 
 /** Throws with the cause and the next step if the restore can't start. */
 async function readyRestore(
-  { signal: stop, say }: OperationContext,
+  { signal: stop, say, home }: OperationContext,
   cluster: LiveCluster,
   request: RestoreRequest,
 ): Promise<ReadyRestore> {
@@ -84,8 +89,24 @@ async function readyRestore(
   };
   const survey = await within(surveyLimitMs, stop, (signal) => surveyRestore({ ...site, signal }, request));
   refuseIfAborted(stop);
-  if (survey.kind === 'refused') throw new ProblemError({ kind: 'not-ready', failure: survey.failure });
-  return survey;
+  if (survey.kind !== 'refused') return survey;
+  throw new ProblemError({
+    kind: 'not-ready',
+    failure: await withOpenRestore({ home }, cluster, request, survey.failure),
+  });
+}
+
+/** The znodes of a half-done restore can refuse another one, and only that run has their key. */
+async function withOpenRestore(
+  context: Pick<OperationContext, 'home'>,
+  cluster: LiveCluster,
+  { clusterFile: file }: RestoreRequest,
+  failure: Failure,
+): Promise<Failure> {
+  const newest = await localRuns(context, identityOf(cluster, file)).newestRun();
+  if (newest?.plan.restore === undefined || isOver(newest)) return failure;
+  const first = `the restore of ${newest.plan.restore.to} is unfinished, which can be the cause. Finish it first`;
+  return { ...failure, next: [], commands: [offer({ kind: 'resume', run: newest.run }, first)] };
 }
 
 function planOf(cluster: LiveCluster, planned: Restore): Plan {

@@ -137,7 +137,8 @@ export function refuseRestoreOfAll(command: Command, words: Words): void {
 }
 
 function isArchive(word: string): boolean {
-  if (!word.startsWith('/')) return true;
+  // Any other word is a path that lacks its first slash.
+  if (!word.startsWith('/')) return /[.~]|^FILE$/.test(word) || existsSync(word);
   if (/\.(?:tar|tgz|gz|zip|xz|zst|bz2)$|\/(?:version-2|snapshot\.[\da-f]+(?:\.snappy)?)$/.test(word))
     return true;
   return (

@@ -37,6 +37,7 @@ test.each([
 test.each([
   '/app',
   '/tmp',
+  'app/queue',
   '/bin/sh/',
   '/app.zip/',
   '--from-file zk.tar.gz /app',

@@ -52,7 +52,9 @@ export async function chooseOpenRun(
     const state = reading.kind === 'read' ? foldJournal(reading.records) : null;
     if (state === null || state.purpose === 'simulation' || isOver(state)) continue;
     const purpose = state.purpose === 'apply' && recoveryOf(state.plan) !== null ? 'recovery' : state.purpose;
-    context.say(`Run ${run}, the newest unfinished run: ${purpose} on ${state.cluster}.`);
+    context.say(
+      `Run ${run}, the newest unfinished run: ${state.plan.restore === undefined ? purpose : 'restore'} on ${state.cluster}.`,
+    );
     return folder;
   }
   return chooseRun(context, undefined);

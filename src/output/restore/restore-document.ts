@@ -84,15 +84,23 @@ function clientSentences({ transactions, extraWrites, temporaryAcls }: Restore):
 
 /** What the run does not bring back. */
 function leftSections(restore: Restore, extent: Extent): readonly Section[] {
-  const { differing, otherAcls, unread, ephemerals, beyondLimit, maxExtraWrites } = restore;
+  const { path, to, differing, otherAcls, unread, ephemerals, beyondLimit, maxExtraWrites } = restore;
   const numbers = beyondLimit.map(
-    ({ path, what, wanted, reached }) => `${path}: ${what} ${reached} instead of ${wanted}`,
+    ({ path: znode, what, wanted, reached }) => `${znode}: ${what} ${reached} instead of ${wanted}`,
   );
   return [
     ...named('Left with another value or a lower version, which --overwrite sets', differing, extent),
-    ...named('Left with another access list', otherAcls, extent),
+    ...named(
+      'Left with another access list, which can be more open. No restore changes it: check it with getAcl',
+      otherAcls,
+      extent,
+    ),
     ...named('Left, because our login may not read them', unread, extent),
-    ...named('Skipped, because they are ephemeral: restart the clients that own them', ephemerals, extent),
+    ...named(
+      `Skipped, because they are ephemeral${path === to ? ': restart the clients that own them' : ''}`,
+      ephemerals,
+      extent,
+    ),
     ...named(`Beyond the limit of ${maxExtraWrites} writes for versions and counters`, numbers, extent),
   ];
 }

@@ -10,6 +10,14 @@ export function aclKeyOf(acl: NodeAcl): string {
   return JSON.stringify(acl.map(({ permissions, scheme, id }) => `${permissions} ${scheme}:${id}`).sort());
 }
 
+/** Without the right `admin`, a server shows the login `app:HASH` as `app:x`. Such a hash counts as equal. */
+export function looksSame(present: NodeAcl, former: NodeAcl): boolean {
+  const isHidden = present.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
+  const asShown = (entry: NodeAcl[number]): NodeAcl[number] =>
+    isHidden && entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:.*/s, ':x') } : entry;
+  return aclKeyOf(present) === aclKeyOf(former.map(asShown));
+}
+
 /** Whether `present` lets nobody read whom `former` did not. False if the server has hidden a hash in it from us. */
 export function isAsStrict(present: NodeAcl, former: NodeAcl): boolean {
   const before = readersOf(former);

@@ -140,7 +140,9 @@ test.each([
   [[...secret, { permissions: 2, scheme: 'world', id: 'anyone' }], []],
 ])('--overwrite gives a value no further readers: %j', (acl, exposed) => {
   const plan = planOf(source, [znode('/a'), znode('/a/9', { acl, value: null })], { overwrite: true });
-  expect([plan.exposed, plan.facts.otherAcls]).toEqual([exposed, ['/a/9']]);
+  // A hidden hash can be the same one. That is not enough to overwrite, and no reason to call the list different.
+  const others = acl[0]?.id === 'app:x' ? [] : ['/a/9'];
+  expect([plan.exposed, plan.facts.otherAcls]).toEqual([exposed, others]);
 });
 
 test('the cheapest numbers are raised first, and the others are named', () => {

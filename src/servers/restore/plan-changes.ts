@@ -8,7 +8,7 @@ import type { LastingKind } from '../../clients/zookeeper/multi.js';
 import type { Restore } from '../../planner/restore/restore.js';
 import { parentPath } from '../storage/formats/transaction-format.js';
 import type { FullZnode } from '../storage/tree/read-znodes.js';
-import { aclKeyOf, isAsStrict } from './compare-acls.js';
+import { isAsStrict, looksSame } from './compare-acls.js';
 import { clientPath, type WantedZnode } from './wanted-znodes.js';
 
 /** A znode of the ensemble. `mzxid`: the transaction that has last set its value. */
@@ -82,7 +82,7 @@ export function planChanges(
       const sets = Number(differs && overwrite);
       if (differs) lists[overwrite ? 'overwrites' : 'differing'].push(clientPath(path));
       else equal += 1;
-      if (aclKeyOf(now.acl) !== aclKeyOf(acl)) lists.otherAcls.push(clientPath(path));
+      if (!looksSame(now.acl, acl)) lists.otherAcls.push(clientPath(path));
       if (sets > 0)
         overwritten.push({ path, value: now.value, acl: now.acl, life, version: now.version, counter: 0 });
       if (sets > 0 && !isAsStrict(now.acl, acl)) exposed.push(clientPath(path));

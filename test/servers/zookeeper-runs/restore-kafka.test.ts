@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { deleteNode, readNode } from '../../../src/clients/zookeeper/client.js';
 import { removeBelow } from '../../../src/clients/zookeeper/node-tree.js';
 import { viewOf } from '../../../src/platforms/zookeeper/observe/host-view.js';
+import { typeOffered } from '../../support/commands/offered.js';
 import { converse } from '../../support/zookeeper/history/known-history.js';
 import { kafkaBrokers } from '../../support/zookeeper/kafka.js';
 import { members, restoreLab } from '../../support/zookeeper/restore-lab.js';
@@ -60,7 +61,10 @@ test(
     expect([await kafka.read('old'), await kafka.read('new')]).toEqual([300, 100]);
 
     await lab.on('zk1', (connection) => removeBelow(connection, '/queue'));
-    await lab.restore('/queue');
+    // The consumer has deleted more items than the mistake, so the operator must choose.
+    const { err } = await lab.command('restore', '/queue', '--confirm', 'test');
+    const line = err.split('\n').find((one) => one.includes('before the deletion of 4 znodes')) ?? err;
+    await typeOffered(lab.home, line, 'restore', '--confirm', 'test');
     expect([await kazoo('put 2'), await kazoo('take 5')]).toEqual([
       'entry-100-0000000011',
       [7, 8, 9, 10, 11],

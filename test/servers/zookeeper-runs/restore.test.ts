@@ -70,6 +70,8 @@ test(
     expect(await lab.command('restore', '/queue', '--to', '/other', '--confirm', 'test')).toMatchObject({
       status: 6,
     });
+    const again = await lab.command('restore', '/queue', '--confirm', 'test');
+    expect([again.status, again.err]).toEqual([5, expect.stringContaining(`resume ${name}`)]);
     await lab.commit([
       deletion(item(500)),
       creation(item(5990), 'mine'),

@@ -118,6 +118,27 @@ test.each<[string, Line]>([
       times(20, (n) => [`${100 + n} delete /jobs/job${n}/a`, `${100 + n} delete /jobs/job${n}`]),
     ],
   ],
+  ...[1, 5].map((count): [string, Line] => [
+    `another session has just taken ${count} from a queue`,
+    [
+      filled,
+      times(12, (n) => `3 create ${item(n)}`),
+      times(count, (n) => `4 delete ${item(n)}`),
+      'mistake:',
+      times(12 - count, (n) => `2 delete ${item(count + n)}`),
+      remove(40),
+      '2 delete /jobs',
+    ],
+  ]),
+  [
+    'a loop deletes the items of a queue, and then the top',
+    [
+      times(12, (n) => `3 create ${item(n)}`),
+      'mistake:',
+      times(12, (n) => `${100 + n} delete ${item(n)}`),
+      '200 delete /jobs',
+    ],
+  ],
   ['it was stopped', [filled, 'mistake:', remove(15), lock]],
   [
     'a second session completes it at once',

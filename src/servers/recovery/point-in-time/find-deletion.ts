@@ -73,11 +73,17 @@ function deletionNotes(
   const { zxid, at } = deletion.first;
   const notable = others.filter(({ isRoutine, missing }) => !isRoutine && missing > 0);
   const earlier = notable.findLast(({ first, last }) => first.zxid < zxid && last.at > at - nearMs);
+  const items = others.findLast(
+    ({ isRoutine, missing, first, last }) =>
+      isRoutine && missing > 1 && first.zxid < zxid && last.at > at - maxDeletionPauseMs,
+  );
   const later = notable.findLast(({ first }) => first.zxid > zxid);
   return compact([
     `The deletion ${deletion.deletesTop ? 'of' : 'below'} ${path} ${formatDeletion(deletion)}.`,
     earlier !== undefined &&
       `A smaller deletion before it is not undone. It ${formatDeletion(earlier)}. If that belongs to the mistake, use --before ${zxidText(earlier.first.zxid)} instead.`,
+    items !== undefined &&
+      `Just before it, another deletion ${formatDeletion(items)}. They look like consumed items of a queue, and do not come back. If that belongs to the mistake, use --before ${zxidText(items.first.zxid)} instead.`,
     later !== undefined &&
       `A smaller deletion after it ${formatDeletion(later)}. To go back only that far, use --before ${zxidText(later.first.zxid)} instead.`,
   ]);

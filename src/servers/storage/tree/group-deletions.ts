@@ -3,7 +3,8 @@
 // ZooKeeper has no recursive delete. A client deletes the children one by one, and the top znode last, while other clients
 // work on. So a deletion is a series of steps of one session. It ends with the top znode, or where that session writes in
 // the subtree, pauses, or goes on to znodes that are younger than the series, as the consumer of a queue does.
-// A loop in a shell has a new session for each step, so sessions that follow each other and do nothing else count as one.
+// A loop in a shell has a new session for each step, so sessions that follow each other and do nothing else count as one,
+// unless they only take items from a queue before a recursive deletion begins.
 
 import type { TimedZxid } from '../formats/log-format.js';
 
@@ -161,7 +162,7 @@ function joinLoops(ofSessions: readonly Series[], top: string): readonly Series[
     if (previous !== undefined && continues(lastOf(previous), series[0].step, top)) chain?.push(series);
     else chains.push([series]);
   }
-  return chains.flatMap((chain): readonly Series[] => {
+  return chains.flatMap(splitAfterConsumers).flatMap((chain): readonly Series[] => {
     const [first, ...others] = chain.flat().toSorted((one, other) => byBeginning([one], [other]));
     const isLoop =
       chain.length > 2 ||
@@ -169,6 +170,15 @@ function joinLoops(ofSessions: readonly Series[], top: string): readonly Series[
       chain.some((series) => lastOf(series).deleted.includes(top));
     return isLoop && first !== undefined ? [[first, ...others]] : chain;
   });
+}
+
+/** The consumers of a queue only delete too. If a recursive deletion follows them, their items must not come back with it. */
+function splitAfterConsumers(chain: readonly Series[]): readonly (readonly Series[])[] {
+  const kindsIn = (series: Series) => series.flatMap(({ removals }) => removals.map(({ kind }) => kind));
+  const start = chain.findIndex((series) => kindsIn(series).includes('lasting'));
+  const series = chain[start];
+  if (start <= 0 || series === undefined || kindsIn(series).length < 2) return [chain];
+  return [chain.slice(0, start), chain.slice(start)];
 }
 
 function summary(series: Series, top: string, isByApplication: boolean): Deletion {
