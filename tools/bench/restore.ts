@@ -126,10 +126,12 @@ function besideWriter(server: ServerReach, work: () => Promise<unknown>): Promis
   });
 }
 
+function below(parent: string, length: number): readonly string[] {
+  return Array.from({ length }, (_, index) => `${parent}/${index}`);
+}
+
 /** As kazoo_restore.py names them. */
 function pathsOf(top: string, count: number, children: number): readonly string[] {
-  const below = (parent: string, length: number): string[] =>
-    Array.from({ length }, (_, index) => `${parent}/${index}`);
   return [top, ...below(top, count).flatMap((folder) => [folder, ...below(folder, children)])];
 }
 

@@ -2,6 +2,7 @@
 // @module-tag long
 
 import { expect, onTestFinished, test } from 'vitest';
+import { backupListSchema } from '../../../src/output/recovery/backup-list.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { dcosLab } from '../../support/dcos-lab/dcos-lab.js';
@@ -64,5 +65,15 @@ test.skipIf(whyNoHosts() !== null)(
       source: { kind: 'backup', host: survivor },
       mesosLogs: [{ kind: 'stays' }, { kind: 'stays' }],
     });
+
+    const { backups } = backupListSchema.parse(JSON.parse((await lab.cli('backups', '-o', 'json')).out));
+    expect(backups.map(({ host }) => host).toSorted()).toEqual([...masters, survivor].toSorted());
+    // Each has the logs of Mesos too.
+    expect(backups.filter(({ inEnsemble }) => inEnsemble === 'yes')).toEqual([]);
+    const files = async () =>
+      (await lab.on(survivor, 'find /var/lib/dcos/succession-backup | sort')).split('\n');
+    const others = (await files()).filter((path) => !path.includes(`/${kept?.name}`));
+    expect((await lab.cli('backups', 'delete', kept?.name ?? '', '--confirm', 'test')).status).toBe(0);
+    expect(await files()).toEqual(others);
   },
 );

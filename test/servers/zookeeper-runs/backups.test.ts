@@ -2,7 +2,7 @@
 // @module-tag long
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { listRuns } from '../../../src/engine/journal/run-folder.js';
@@ -93,6 +93,17 @@ test('the disks of several recoveries are all known to be spare', async () => {
     'no',
     'no',
   ]);
+});
+
+test('runs prune their older backups, but none with a file of the operator', async () => {
+  const lab = await labWithCopies();
+  const runs: string[] = [];
+  while (runs.length < 3) {
+    await lab.write('zk1', `/round-${runs.length}`, 5);
+    runs.push(finishedReport(await lab.command('apply', '--restart', 'zk1', '--yes', '-o', 'json')).run);
+    if (runs.length === 1) writeFileSync(join(lab.folderOn('zk2'), runs[0] ?? '', 'notes.txt'), 'mine');
+  }
+  expect(members.map(lab.namesIn)).toEqual([runs.slice(1), runs, runs.slice(1)]);
 });
 
 test('it needs no quorum and no run folder, and names a host that it could not read', async () => {

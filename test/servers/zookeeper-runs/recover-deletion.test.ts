@@ -31,6 +31,7 @@ test('a mistake is found among routine, and two mistakes get a command each', as
   expect(plan.out.replaceAll(/\s+/g, ' '), plan.err).toMatch(
     /Now, \/jobs has 0 znodes .* cut, it has 40 znodes/,
   );
+  expect(plan.out.replaceAll(/\s+/g, ' ')).toContain('succession restore /jobs');
   await lab.recover('--before-delete', '/jobs');
   await lab.expectNodes(members, '/jobs', 40);
   await lab.expectNodes(members, '/good', 3);

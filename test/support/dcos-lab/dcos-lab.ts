@@ -85,7 +85,7 @@ export async function dcosLab(options: DcosLabOptions): Promise<DcosLab> {
   const text = readFileSync(clusterFile, 'utf8').replace(/^soakMs: .*$/m, 'settleMs: 3000\nsoakMs: 2000');
   writeFileSync(clusterFile, text);
   const withCluster = (args: readonly string[]): readonly string[] =>
-    ['status', 'apply', 'plan', 'audit', 'recover', 'restore'].includes(args[0] ?? '') &&
+    ['status', 'apply', 'plan', 'audit', 'recover', 'restore', 'backups'].includes(args[0] ?? '') &&
     !args.includes('--cluster')
       ? [...args, '--cluster', clusterFile]
       : args;
