@@ -14,7 +14,7 @@ if command -v flock >/dev/null 2>&1 && [ -r "$data" ]; then
 fi
 [ "$(cat "$data/succession.recovery" 2>/dev/null)" = "$recovery" ] || fail 'a recovery has begun or ended on this host'
 
-# Somebody can have restored the copy with a link, or have made it the dataDir.
+# Somebody can have restored the copy with a link.
 refuse_used() {
   [ -d "$1/$copy_name" ] || return 0
   real_copy=$(readlink -f "$1/$copy_name")
