@@ -6,9 +6,17 @@ import { didYouMean } from '../../operations/suggestions.js';
 import { logDocument } from '../../output/status/log-explanation.js';
 import { documentText } from '../../output/text/document-text.js';
 import { textColumns, wrapped } from '../../output/text/wrapped.js';
+import { explainedSection } from '../manual/explained-section.js';
 import { searchSections, sectionsNamed } from '../manual/find-sections.js';
 import { type PageLayout, pageText } from '../manual/page-text.js';
-import { linkTarget, readSections, readTopics, type Topic, topicCommand } from '../manual/pages.js';
+import {
+  linkTarget,
+  type PageSection,
+  readSections,
+  readTopics,
+  type Topic,
+  topicCommand,
+} from '../manual/pages.js';
 import { EnvironmentCommand } from '../options/environment-command.js';
 import type { Program } from '../terminal/terminal.js';
 
@@ -60,8 +68,7 @@ async function manualText(words: readonly string[], root: Command, window: Windo
     .split('#');
   const heading = [...anchor, ...rest];
   const topic = topics.find((one) => one.name === name);
-  const page = topic === undefined ? [] : readSections(topic.file);
-  const sections = heading.length === 0 ? page : sectionsNamed(page, heading);
+  const sections = topic === undefined ? [] : sectionsToShow(topic, heading);
   if (topic !== undefined && sections.length > 0)
     return pageText(sections, { ...window, targetOf: (href) => linkTarget(topics, topic, href) });
   const text = words.join(' ');
@@ -90,10 +97,17 @@ async function manualText(words: readonly string[], root: Command, window: Windo
   );
 }
 
+/** Without a heading, the whole page. */
+function sectionsToShow(topic: Topic, heading: readonly string[]): readonly PageSection[] {
+  const page = readSections(topic.file);
+  if (heading.length === 0) return page;
+  return sectionsNamed(page, heading).map((section) => explainedSection(topic, section));
+}
+
 /** The commands that show the places with these words, the best first. */
 function search(words: readonly string[]): readonly string[] {
   const all = readTopics().flatMap((topic) =>
-    readSections(topic.file).map((section) => ({ topic, section })),
+    readSections(topic.file).map((section) => ({ topic, section: explainedSection(topic, section) })),
   );
   const found = searchSections(all, words.join(' '));
   return [

@@ -2,18 +2,25 @@ import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { format } from 'prettier';
 import { describe, expect, test } from 'vitest';
+import { checkCodes } from '../../engine/contract/check-codes.js';
 import { failureCodes } from '../../engine/contract/failure.js';
 import { documentText } from '../text/document-text.js';
-import { explanationDocument, failuresPage } from './failure-pages.js';
+import { checksPage, explanationDocument, failuresPage } from './failure-pages.js';
 import { plainPalette } from '../text/palette.js';
 import { textColumns } from '../text/wrapped.js';
 
-describe('docs/reference/failures.md', () => {
+describe.each([
+  { name: 'failures.md', page: failuresPage, codes: failureCodes },
+  { name: 'checks.md', page: checksPage, codes: checkCodes },
+])('docs/reference/$name', ({ name, page, codes }) => {
   test('matches the catalogue (`npm run docs` writes it)', async () => {
-    const file = fileURLToPath(new URL('../../../docs/reference/failures.md', import.meta.url));
-    const today = await format(failuresPage(), { parser: 'markdown', singleQuote: true, printWidth: 110 });
+    const file = fileURLToPath(new URL(`../../../docs/reference/${name}`, import.meta.url));
+    const today = await format(page(), { parser: 'markdown', singleQuote: true, printWidth: 110 });
     expect(await readFile(file, 'utf8')).toBe(today);
-    for (const code of failureCodes) expect(today).toContain(`\n## ${code}\n`);
+    for (const code of codes) {
+      expect(today).toContain(`\n## ${code}\n`);
+      expect(today).toContain(`\`succession explain ${code}\``);
+    }
   });
 });
 

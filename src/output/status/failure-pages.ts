@@ -1,7 +1,7 @@
-// The catalogue of failures: one entry for `succession explain`, and all of them as docs/reference/failures.md.
+// The catalogue of failures: one entry for `succession explain`, and the indexes docs/reference/failures.md and checks.md.
 
 import * as z from 'zod';
-import { type CheckCode, checkCodes, isCheckCode } from '../../engine/contract/check-codes.js';
+import { type CheckCode, checkCodes, effectOfCode, isCheckCode } from '../../engine/contract/check-codes.js';
 import {
   type FailureCode,
   failureCodes,
@@ -80,9 +80,9 @@ export function failuresPage(): string {
   return [
     '<!-- `npm run docs` writes this page from src/engine/failures: change it there. -->',
     '# Why a run stops',
-    'A stopped run changes nothing more. It prints one of these codes, what it saw, what it expected and what to do. Then [resume it or roll back](../how-to/resume-and-rollback.md). `succession explain CODE` also describes the evidence.',
-    'The codes are stable (`.failure.code` in the JSON report). The operators of the hosts must act unless the entry names another; `.failure.responsible` has the present case.',
-    documentMarkdown({ blocks: [], sections: failureCodes.map(pageEntry) }),
+    'A stopped run changes nothing more. It prints one of these codes, what it saw, what it expected and what to do. Then [resume it or roll back](../how-to/resume-and-rollback.md). `succession explain CODE` gives the cause, the evidence and the remedy, and needs no cluster.',
+    'The codes are stable. The JSON report has the code in `.failure.code`, and who must act in `.failure.responsible`.',
+    documentMarkdown({ blocks: [], sections: failureCodes.map(indexEntry) }),
   ].join('\n\n');
 }
 
@@ -90,17 +90,17 @@ export function checksPage(): string {
   return [
     '<!-- `npm run docs` writes this page from src/engine/failures/check-pages.ts: change it there. -->',
     '# Checks of the members',
-    '`status`, `plan` and `apply` make these checks. [Check an ensemble](../how-to/check-an-ensemble.md) says what each kind of finding means for them. The codes are stable (`.checks.findings[].code` in the JSON of `status`). `succession explain CODE` also describes the evidence.',
-    documentMarkdown({ blocks: [], sections: checkCodes.map(pageEntry) }),
+    '`status`, `plan` and `apply` make these checks. The _effect_ of a finding decides [whether a run can begin](../how-to/check-an-ensemble.md#what-a-finding-means). `succession explain CODE` gives the cause, the evidence and the remedy, and needs no cluster.',
+    'The codes are stable (`.checks.findings[].code` in the JSON of `status`).',
+    documentMarkdown({ blocks: [], sections: checkCodes.map(indexEntry) }),
   ].join('\n\n');
 }
 
-/** One entry in as few lines as possible. The run and `succession explain` describe the evidence. */
-function pageEntry(code: ExplainedCode): Section {
-  const { meaning, cause, responsible, remedy } = entryOf(code);
-  const who = responsible === 'cluster' ? [] : [` Responsible: ${responsibleWords[responsible]}.`];
+/** A heading, because messages and other pages link to each code. */
+function indexEntry(code: ExplainedCode): Section {
+  const effect = isCheckCode(code) ? ` Effect: \`${effectOfCode[code]}\`.` : '';
   return {
     title: code,
-    blocks: [paragraph([`${meaning} `, span('strong', 'Cause:'), ` ${cause}`, ...who]), numbered(remedy)],
+    blocks: [paragraph(`${entryOf(code).meaning}${effect} Remedy: \`succession explain ${code}\`.`)],
   };
 }

@@ -64,6 +64,15 @@ test('a section comes with its subsections, and is found by a word or by the pat
     expect(await typed(line)).toEqual(section);
 });
 
+test.each([
+  ['checks', 'newer-data'],
+  ['failures', 'gate-limit'],
+])('help %s %s has all words of explain, and the whole page is an index', async (topic, code) => {
+  const wordsOf = async (line: string) => (await typed(line)).out.match(/[a-z]+/gi);
+  expect(await wordsOf(`help ${topic} ${code}`)).toEqual(await wordsOf(`explain ${code}`));
+  expect((await typed(`help ${topic}`)).out).not.toContain('Evidence:');
+});
+
 test('sentences and tables fit the window, and no command is broken', async () => {
   const { out } = await typed('help install if-npm-complains', 60);
   expect(out.split('\n').filter((line) => line.length > 60 || line.split('`').length % 2 === 0)).toEqual([]);
@@ -84,6 +93,9 @@ test.each([
   ['recover quorom', 'recover-a-lost-quorum'],
   ['upgrade kubernetes', 'kubernetes change-a-setting-or-upgrade-zookeeper'],
   ['docs/how-to/kubernetes.md#remove-weights', 'statefulsets remove-weights'],
+  // Only the cause or the remedy of the code has these words.
+  ['garbage collectors', 'checks options-fail'],
+  ['ZOOKEEPER-3320', 'checks election-port-closed'],
 ])('a search for %s has %s among its first three results', async (words, topic) => {
   expect((await typed(`help ${words}`)).out.split('\n').slice(1, 4).join('\n')).toContain(
     `succession help ${topic}`,
