@@ -81,15 +81,16 @@ const examples = {
   'change-request.html': planHtml(finished.plan),
   'change-request.md': planMarkdown(finished.plan),
   'five-masters.html': reportHtml(finished.report),
-  'five-masters.md': reportMarkdown(finished.report),
   'stopped-run.html': reportHtml(stopped.report),
   'stopped-run.md': reportMarkdown(stopped.report),
+  // Too long for the manual. It tests the Markdown of a whole run with approvals and deviations.
+  '../../test/golden/view/five-masters.md': reportMarkdown(finished.report),
 };
 
 for (const [name, content] of Object.entries(examples)) {
   if (!values.check) await writeFile(join(folder, name), content);
   else if ((await readFile(join(folder, name), 'utf8').catch(() => null)) !== content) {
-    process.stderr.write(`docs/examples/${name} is not today's: npm run examples\n`);
+    process.stderr.write(`${join('docs/examples', name)} is not today's: npm run examples\n`);
     process.exitCode = 1;
   }
 }
