@@ -27,7 +27,7 @@ zookeeper:
   settings:
     # Must be the real value, because all time limits count in ticks.
     tickTime: 2000
-    # Required by the checks between two steps. From 3.5.3, the default is `srvr` only.
+    # From 3.5.3, the default is `srvr` only. That is enough, but allows fewer checks.
     4lw.commands.whitelist: srvr,mntr,conf
 
 # Current members. A finished run updates this list.

@@ -45,7 +45,10 @@ export function restoreCommand(program: Program): Command {
     .option('--to <path>', 'restore the subtree under this path instead')
     .option('--overwrite', 'also set znodes that have other values; the report says how to undo that')
     .option('--before <time|zxid>', 'restore the state before it; default: before the deletion')
-    .option('--before-delete <znode>', 'restore the state before the deletion in this other subtree')
+    .option(
+      '--before-delete <znode>',
+      'restore the state before the deletion of this znode, which can be PATH',
+    )
     .option('--from-disk <A>', 'read the files of this member; default: any that serves')
     .option('--from-backup <run>', 'read this kept disk or backup; with --from-disk, that on this host')
     .option('--from-folder <path>', 'read the snapshots and logs in this folder of this machine')

@@ -17,17 +17,18 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
   },
   checks: {
     meaning:
-      'On DC/OS, a master is not healthy according to the checks of DC/OS. On a plain ensemble, more than half of the clients have not connected again after a stage, or a server lacks a value of `--set`.',
+      'On DC/OS, a master fails the checks of DC/OS, or agents or frameworks stay away. Elsewhere, more than half of the clients have not connected again after a stage, or a changed setting, Java option or certificate is not in force.',
     cause:
-      'On DC/OS, a service was unhealthy before the run, or does not start after a stage. On a plain ensemble, the connection strings of the clients name only members that have left, or the clients have ended. A value is lost when a start script or a configuration management writes `zoo.cfg` again.',
+      'On DC/OS, a service was unhealthy before the run, or does not start after a stage, or a firewall separates agents from a master. On a plain ensemble, the connection strings of the clients name only members that have left, or the clients have ended. A value is lost when a start script or a configuration management writes `zoo.cfg` again.',
     responsible: 'cluster',
     evidence:
-      'Each unhealthy unit or failed check with its master, the numbers of client connections before and after the stage, or each server with the value that it lacks.',
+      'Each unhealthy unit or failed check with its master, the missing agents and frameworks, the numbers of client connections before and after the stage, or each server with the value that it lacks.',
     remedy: [
       'On DC/OS, read `systemctl status UNIT` and `journalctl -u UNIT` on that master. Correct the cause, and resume.',
       'On a plain ensemble, give the clients the new members, and resume. Or undo the stage with `succession rollback`.',
       'If a value is lost, change it where `zoo.cfg` comes from. Then roll back, and apply again.',
-      'If the fault is harmless, such as a service that needs the internet, type `succession resume --ignore checks`. `--ignore clients` passes only missing clients, and `--ignore settings` only the check of `--set`.',
+      'If a Java option or a certificate is not in force, correct the file that the message names, and resume.',
+      'If the fault is harmless, such as a service that needs the internet, type `succession resume --ignore checks`. `--ignore clients` passes only missing clients, agents and frameworks, and `--ignore settings` only changes that are not in force.',
     ],
   },
   audit: {
