@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { purgeAdvice } from '../../model/data-advice.js';
 import { advise, type Trouble } from './advise.js';
 import { memberFinding } from './member-checks.js';
 
@@ -90,4 +91,14 @@ test('a member that could not join the running ones gets the command of their fi
     memberFinding('no-rejoin', 'zk2', 'expired', { repair: 'other', commands: [together] }),
   ];
   expect(commandsFor({ ...zk1Down, findings })).toEqual([together.command]);
+});
+
+test('the advice on a purge comes once, also for several folders and findings', () => {
+  const findings = [
+    memberFinding('disk-full', 'zk1', 'full', `free /data. ${purgeAdvice}`),
+    memberFinding('not-serving', 'zk1', 'full', `free /log. ${purgeAdvice}`),
+  ];
+  const [first] = advise({ ...trouble, ...zk1Down, findings });
+  expect(first?.purpose.split(purgeAdvice)).toHaveLength(2);
+  expect(first?.purpose).toMatch(/\/data.*\/log/);
 });

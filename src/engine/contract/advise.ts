@@ -1,6 +1,7 @@
 // Which commands lead from missing members back to a whole ensemble. Pure. `status`, a stopped run and a report describe
 // what they have found, and all get their advice here. The least destructive command comes first.
 
+import { purgeAdvice } from '../../model/data-advice.js';
 import { compact } from '../../model/compact.js';
 import type { Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
@@ -104,12 +105,17 @@ function isObstacle(finding: MemberFinding): boolean {
 
 /** The work by hand among the remedies. Members with the same remedy share a clause. */
 function correctionWords(findings: readonly MemberFinding[]): string | null {
-  const causes = findings.filter(({ commands }) => commands === undefined);
+  const byHand = findings.filter(({ commands }) => commands === undefined);
+  // Each full folder has this advice at the end of its remedy.
+  const purge = `. ${purgeAdvice}`;
+  // oxlint-disable-next-line no-restricted-properties -- cuts off a shared constant, whatever its words are
+  const causes = byHand.map((one) => ({ ...one, remedy: one.remedy.replace(purge, '') }));
+  const ending = byHand.some(({ remedy }) => remedy.includes(purge)) ? purge : '';
   const clauses = [...new Set(causes.map(({ remedy }) => remedy))].map((remedy) => {
     const hosts = causes.flatMap((cause) => (cause.remedy === remedy ? (cause.host ?? []) : []));
     return `on ${formatList([...new Set(hosts)])}, ${remedy}`;
   });
-  return clauses.length === 0 ? null : `first correct the cause: ${clauses.join('; ')}`;
+  return clauses.length === 0 ? null : `first correct the cause: ${clauses.join('; ')}${ending}`;
 }
 
 /**
