@@ -46,9 +46,9 @@ export function originBlocks(
   ];
 }
 
-/** `at least 12 later transactions, among them 9 writes of clients`. Clients write on, and logs can have gaps. */
+/** `at least 12 later transactions, among them 9 writes of clients`, and what that leaves out. Logs can also have gaps. */
 export function givenUpCountWords({ givenUpTransactions, givenUpWrites }: Cut): string {
-  return `at least ${countWords(givenUpTransactions, 'later transaction')}, among them ${countWords(givenUpWrites, 'write')} of clients`;
+  return `at least ${countWords(givenUpTransactions, 'later transaction')}, among them ${countWords(givenUpWrites, 'write')} of clients. That count is from the time of the plan: writes between the plan and the stop of the servers come on top`;
 }
 
 /** Empty if the recovery keeps all transactions of its source. */
