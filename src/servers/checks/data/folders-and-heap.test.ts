@@ -46,3 +46,14 @@ test.each([
     heapFindings(memberWith({ options: [option], snapshotBytes: 92e6 })).map(({ code }) => code),
   ).toEqual(codes);
 });
+
+test.each([
+  ['-Xmx16m', ['small-heap']],
+  ['-Xmx256m', []],
+])('19 MB of data with %s for the next start have the findings %j', (option, codes) => {
+  const member = {
+    ...memberWith({ options: ['-Xmx512m'], snapshotBytes: 19e6 }),
+    next: { all: ['-Xmx512m', option] },
+  };
+  expect(heapFindings(member as CheckedMember).map(({ code }) => code)).toEqual(codes);
+});

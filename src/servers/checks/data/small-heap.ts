@@ -1,8 +1,9 @@
-// Whether the heap of a running server has room for its data. Pure.
+// Whether the heap of a running server, and that of its next start, has room for its data. Pure.
 
 import { type MemberFinding, memberFinding } from '../../../engine/contract/member-checks.js';
 import { bytesWords } from '../../../model/wording.js';
 import { heapBytesOf } from '../../member/heap-size.js';
+import type { ConfiguredMember } from '../../member/read-member.js';
 import { type CheckedMember, restartRemedy } from '../../member/read-server.js';
 
 /** A node takes about this much of the heap besides its path and its data. */
@@ -12,11 +13,18 @@ const bytesPerNode = 400;
  * A server also keeps its last 500 transactions, and needs room for a snapshot that it receives. With nodes of 1 MB,
  * a server with a heap of 256 MB has failed at 123 MB of data.
  */
-export function heapFindings({ address, host, service }: CheckedMember): readonly MemberFinding[] {
-  const heapBytes = heapBytesOf(host.options, '-Xmx');
+export function heapFindings({
+  address,
+  host,
+  service,
+  next,
+}: CheckedMember & Partial<Pick<ConfiguredMember, 'next'>>): readonly MemberFinding[] {
   const usedBytes = (service.dataBytes ?? host.snapshotBytes) + (service.nodeCount ?? 0) * bytesPerNode;
-  if (heapBytes === undefined || 3 * usedBytes <= heapBytes) return [];
-  const seen = `its data take about ${bytesWords(usedBytes)} of a heap of ${bytesWords(heapBytes)}`;
+  const runningBytes = heapBytesOf(host.options, '-Xmx') ?? Infinity;
+  const heapBytes = Math.min(runningBytes, heapBytesOf(next?.all ?? [], '-Xmx') ?? Infinity);
+  if (3 * usedBytes <= heapBytes) return [];
+  const heap = `a heap of ${bytesWords(heapBytes)}`;
+  const seen = `its data take about ${bytesWords(usedBytes)}${heapBytes < runningBytes ? `, and its next start gets ${heap}` : ` of ${heap}`}`;
   const remedy = restartRemedy(
     address,
     `raise its option -Xmx to ${bytesWords(4 * usedBytes)} or more, then restart it`,
