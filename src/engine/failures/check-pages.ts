@@ -320,8 +320,9 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
   'small-heap': {
     meaning: 'The data take more than a third of the heap.',
-    cause: 'The data have grown.',
-    evidence: '`-Xmx` beside the size of the data and 400 bytes for each node. This is an estimate.',
+    cause: 'The data have grown, or an edit lowers the heap.',
+    evidence:
+      '`-Xmx`, also that of the next start, beside the size of the data and 400 bytes for each node. This is an estimate.',
     remedy: ['Raise `-Xmx`, then run `succession apply --restart`.'],
   },
   'program-changed': {
@@ -342,7 +343,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'ignored-setting': {
     meaning: 'A line of `zoo.cfg` or a Java option has no effect, also after a restart.',
     cause:
-      '`jute.maxbuffer` works only as a Java option, and a key of `zoo.cfg` is no Java option under the same name.',
+      '`jute.maxbuffer` works only as a Java option, and a key of `zoo.cfg` is no Java option under the same name. In a unit, `EnvironmentFile=` overrides `Environment=`.',
     evidence: '`zoo.cfg`, beside the Java options of the next start.',
     remedy: ['Move the setting to its place: `succession help rolling-restart`.'],
   },

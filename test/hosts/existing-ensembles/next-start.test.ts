@@ -88,6 +88,27 @@ describe.skipIf(lacking !== null)(`the next start${lacking === null ? '' : ` (${
     expect(await zk.findings()).toMatchObject([{ code: 'options-fail', host: 'zk1' }]);
   });
 
+  test('a heap in a drop-in has no effect if an environment file sets its variable', sweep, async () => {
+    await zk.start();
+    const file = '/etc/default/server-options';
+    await zk.onEach(
+      members,
+      `echo JAVA_OPTS=-Xmx128m >${file}; sed -i 's|^User=|EnvironmentFile=${file}\\n&|; s|-Xmx128m|$JAVA_OPTS|' ${unit}
+sleep 1; systemctl daemon-reload; systemctl restart zookeeper`,
+    );
+    expect(await zk.canWrite(60)).toBe(true);
+    await zk.init();
+    await zk.onEach(
+      members,
+      `mkdir ${unit}.d; printf '[Service]\\nEnvironment=JAVA_OPTS=-Xmx768m\\n' >${unit}.d/heap.conf; systemctl daemon-reload`,
+    );
+    const end = await zk.cli('apply', '--restart', '--yes', '--no-backup');
+    expect([end.status, end.out + end.err]).toEqual([0, expect.stringContaining(file)]);
+    expect(await zk.hosts.on('zk1', 'pgrep -ax java')).toContain('-Xmx128m');
+    // The drop-in is now older than the servers.
+    expect(await zk.findings()).toMatchObject(members.map((host) => ({ code: 'ignored-setting', host })));
+  });
+
   test('an edit is a defect if the server then stays down', sweep, async () => {
     await zk.start('zkServer.sh');
     await zk.init();

@@ -21,7 +21,7 @@ test.each<[version: string, voters: number, settings: Record<string, string>, co
     host: { snapshots: 1 },
     view: { container: null, commands: {}, unit: null },
     observed: { ensemble: ensemble(voters), settings: new Map(Object.entries(settings)) },
-    next: { all: [] },
+    next: { all: [], overridden: [] },
   };
   expect(
     settingFindings([

@@ -17,6 +17,7 @@ export function settingFindings(members: readonly ConfiguredMember[]): readonly 
       ...oracle(member),
       ...ignoredSettings(member),
       ...ignoredOptions(member),
+      ...ignoredVariables(member),
       ...release(member),
       ...purging(member),
     ]),
@@ -96,6 +97,17 @@ function ignoredOptions(member: ConfiguredMember): readonly MemberFinding[] {
           edit: `${edit}, and restart the members`,
         });
   });
+}
+
+function ignoredVariables(member: ConfiguredMember): readonly MemberFinding[] {
+  return member.next.overridden.map(({ name, path, winner }) =>
+    foundOn(
+      member,
+      'ignored-setting',
+      `Environment=${name} in ${path} has no effect: the EnvironmentFile ${winner} also sets ${name}, and wins`,
+      { kind: 'change-setting', edit: `set ${name} in ${winner} instead, before you restart the members` },
+    ),
+  );
 }
 
 function oracle(member: ConfiguredMember): readonly MemberFinding[] {

@@ -139,6 +139,33 @@ test('a drop-in replaces the values of its unit', () => {
   expect(changesOf('-Xmx2g -Da.b=1', [unit, dropIn])).toBe('');
 });
 
+test.each<[unit: string, dropIn: string, age: FileAge, file: string, overridden: string[], changes: number]>([
+  ['', 'Environment=OPTS=-Xmx768m', 'edited', 'OPTS="-Xmx512m"', ['OPTS'], 0],
+  ['', 'Environment=OPTS=-Xmx768m', 'unchanged', 'OPTS="-Xmx512m"', ['OPTS'], 0],
+  ['', 'Environment=OPTS=-Xmx512m', 'edited', 'OPTS="-Xmx512m"', [], 0],
+  ['', 'Environment=OPTS=-Xmx768m', 'edited', 'OTHER="1"', [], 1],
+  ['', 'EnvironmentFile=\nEnvironment=OPTS=-Xmx768m', 'edited', 'OPTS="-Xmx512m"', [], 1],
+  ['Environment=OPTS=-Xmx1g', 'Restart=no', 'edited', 'OPTS="-Xmx512m"', [], 0],
+])(
+  'unit %j, drop-in %j (%s), environment file %j: %j is overridden',
+  (unit, text, age, file, names, changes) => {
+    const startFile = [
+      { path: '/etc/default/zk', age: 'unchanged', text: file },
+      { path: '/lib/zk.service', age: 'unchanged', text: `EnvironmentFile=-/etc/default/zk\n${unit}` },
+      { path: '/etc/zk.service.d/own.conf', age, text },
+    ] as const;
+    const next = nextOptionsOf(
+      ['-Xmx512m'],
+      { startFile: [...startFile], missingFile: [] },
+      { command: '', isRepeated: false },
+    );
+    expect(next.overridden).toEqual(
+      names.map((name) => ({ name, path: startFile[2].path, winner: startFile[0].path })),
+    );
+    expect(next.changes).toHaveLength(changes);
+  },
+);
+
 const values = (heap: string, flags: string) =>
   new Map(Object.entries({ ZOO_HEAP_SIZE: heap, JVMFLAGS: flags, UNUSED: '-Xmx9g' }));
 

@@ -10,9 +10,11 @@ import {
   defaultHeaps,
   isReleaseScript,
   optionsIn,
+  overriddenStatements,
   type StartFile,
   type Statement,
   statementsIn,
+  unquoted,
   type WrittenOption,
 } from './start-files.js';
 
@@ -24,7 +26,7 @@ const startFileSchema = z
 
 /** What read-options.sh prints. The texts can contain passwords. */
 export const optionFilesSchema = z.object({
-  /** The files of the start, in the order in which it reads them. Empty if none has changed. */
+  /** The files of the start, in the order in which it reads them. Usually empty if none has changed. */
   startFile: printed.texts.pipe(z.array(startFileSchema)),
   /** The command and the variables that systemd has loaded. Absent: they are those in the files of the unit. */
   loadedUnit: printed.text.optional(),
@@ -78,6 +80,8 @@ export interface NextOptions {
   readonly files: readonly string[];
   readonly changedText: string;
   readonly changes: readonly OptionChange[];
+  /** The variables that a unit or a drop-in at `path` sets in vain, because the file `winner` gives them another value. */
+  readonly overridden: readonly { readonly name: string; readonly path: string; readonly winner: string }[];
   /** All options of the next start. */
   readonly all: readonly string[];
   /** The files of agents that the next start needs, and that do not exist. */
@@ -106,7 +110,9 @@ export function nextOptionsOf(running: readonly string[], read: OptionFiles, sta
   const files = [...(definition === null ? [] : definitionAsFiles(definition)), ...read.startFile];
   const changed = files.filter(({ age }) => age !== 'unchanged');
   const changedText = changed.flatMap((file) => (isReleaseScript(file) ? [] : file.text)).join('\n');
-  const statements = statementsIn(files);
+  const stated = statementsIn(files);
+  const overridden = overriddenStatements(files, stated);
+  const statements = stated.filter((statement) => !overridden.has(statement));
   const text = isRepeated
     ? command
     : [...statements.map(({ value }) => value), withoutOverwritten(command, changedText)].join('\n');
@@ -122,6 +128,9 @@ export function nextOptionsOf(running: readonly string[], read: OptionFiles, sta
     files: [...new Set(changed.map(({ path }) => path))],
     changedText,
     changes,
+    overridden: [...overridden]
+      .filter(([own, winner]) => !isDefaultOfUnit(own) && unquoted(own.value) !== unquoted(winner.value))
+      .map(([{ name, file }, winner]) => ({ name, path: file.path, winner: winner.file.path })),
     all: isRepeated
       ? running
       : [...running.filter((option) => lost.every((one) => one.running !== option)), ...added],
@@ -135,6 +144,11 @@ export function nextOptionsOf(running: readonly string[], read: OptionFiles, sta
     source: isRepeated ? 'command-line' : 'files',
     missing: read.missingFile.filter((path) => text.includes(path)),
   };
+}
+
+/** Many units have defaults that an environment file is meant to override. */
+function isDefaultOfUnit({ file }: Statement): boolean {
+  return file.path.endsWith('.service') && file.age !== 'edited';
 }
 
 /** The variables that keep their value are one file, and the others a second one. No shell reads them. */

@@ -42,6 +42,32 @@ export function statementsIn(files: readonly StartFile[]): readonly Statement[] 
   return all.filter((statement, index) => index >= (replacedAt.get(keyOf(statement)) ?? 0));
 }
 
+/**
+ * The variables of `Environment=` that a file of `EnvironmentFile=` sets too, each with the line that wins. systemd prefers
+ * such a file even to a later drop-in (systemd.exec(5)).
+ */
+export function overriddenStatements(
+  files: readonly StartFile[],
+  statements: readonly Statement[],
+): ReadonlyMap<Statement, Statement> {
+  const ofUnit = statements.filter(({ file }) => isUnit(file));
+  const paths = files
+    .filter(isUnit)
+    .flatMap(({ text }) => [...text.matchAll(/^[ \t]*EnvironmentFile=-?(.*)$/gm)])
+    .map(([, path = '']) => path.trim());
+  // An empty value clears the list.
+  const ofFiles = paths
+    .slice(paths.lastIndexOf('') + 1)
+    .flatMap((path) => statements.filter(({ file }) => file.path === path))
+    .filter((one) => one.name !== '' && !one.isConditional && !usesItself(one));
+  return new Map(
+    ofUnit.flatMap((statement) => {
+      const winner = ofFiles.findLast(({ name }) => name === statement.name);
+      return winner === undefined ? [] : [[statement, winner] as const];
+    }),
+  );
+}
+
 /** A drop-in replaces the values of its unit. */
 function isUnit({ path }: StartFile): boolean {
   return /\.service(?:\.d\/[^/]*)?$/.test(path);
@@ -97,7 +123,7 @@ export function optionsIn(statements: readonly Statement[]): readonly WrittenOpt
   });
 }
 
-function unquoted(value: string): string {
+export function unquoted(value: string): string {
   return value.replace(/;.*/, '').trim().replaceAll(/["']/g, '');
 }
 

@@ -180,6 +180,11 @@ say_unloaded_unit() {
     sed -nE "s/^${unit%.service}\.service: (.* Refusing\.|Command \/[^ ]* is not executable.*)\$/unitFault=\1/p"
 }
 
+# A variable of a drop-in that an environment file overrides stays without effect, also after a restart.
+may_override_drop_in() {
+  case $unit_facts in *DropInPaths=/*) [ -n "$(environment_files)" ] ;; *) return 1 ;; esac
+}
+
 say_option_files() {
   supervised=$(printf '%s\n' "$process_variables" | sed -nE 's/^SUPERVISOR_(PROCESS|GROUP)_NAME=([A-Za-z0-9_.-]+)$/\2/p' | tr '\n' '|')
   supervised=${supervised%|}
@@ -187,7 +192,7 @@ say_option_files() {
   say_unloaded_unit
   changed=$(printf '%s\n' "$aged_files" | sed -nE 's/^(touched|edited) //p')
   # A start by hand can have passed on a heap that no file has any more.
-  case $stops_by:$process_words in *-javaagent:* | signal:*-Xmx*-Xmx*) ;; *) [ -n "$changed" ] || return 0 ;; esac
+  case $stops_by:$process_words in *-javaagent:* | signal:*-Xmx*-Xmx*) ;; *) [ -n "$changed" ] || may_override_drop_in || return 0 ;; esac
   printf '%s\n' "$aged_files" | while read -r age name; do
     [ -z "$name" ] || { printf '%s %s\n' "$age" "$name"; printf '%s\n' "$name" | lines_of_files; } | say64 startFile
   done
