@@ -1,6 +1,7 @@
 // What is wrong on a host, and what follows from that for a run.
 
 import type { Failure } from './failure.js';
+import type { RemainingDefect } from './member-checks.js';
 
 /** One thing that the operator must correct before the run, or should know. */
 export interface HostProblem {
@@ -19,6 +20,8 @@ export interface HostProblem {
   readonly remedy: string;
   /** For a hint: commands that work after the run. */
   readonly laterCommands?: Failure['commands'];
+  /** For a hint: the defect that the plan neither repairs nor depends on. */
+  readonly defect?: RemainingDefect;
 }
 
 /** A problem that keeps the run from beginning. */
@@ -96,4 +99,9 @@ export function notReady(faults: readonly HostProblem[], expected: string): Fail
     expected,
     next: linesOf('remedy'),
   };
+}
+
+/** The defects that the members will still have after the run. */
+export function remainingDefects({ hints }: Readiness): readonly RemainingDefect[] {
+  return hints.flatMap(({ defect }) => defect ?? []);
 }

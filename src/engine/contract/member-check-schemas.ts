@@ -39,3 +39,11 @@ export const memberChecksSchema = z.object({
     .readonly()
     .optional(),
 });
+
+/** A defect that a run has found, and does not repair. `code` is any text, because later releases add checks. */
+export const remainingDefectSchema = z.object({
+  code: z.string(),
+  host: z.string(),
+  seen: z.string(),
+  remedy: z.string(),
+});

@@ -4,12 +4,18 @@ import type * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import { checkEffects, type CheckCode, effectOfCode } from './check-codes.js';
-import type { memberChecksSchema, memberFindingSchema } from './member-check-schemas.js';
+import type {
+  memberChecksSchema,
+  memberFindingSchema,
+  remainingDefectSchema,
+} from './member-check-schemas.js';
 import { clusterOptionFor, type OfferedCommand } from './next-command.js';
 
 export type MemberFinding = Readonly<z.infer<typeof memberFindingSchema>>;
 
 export type MemberChecks = Readonly<z.infer<typeof memberChecksSchema>>;
+
+export type RemainingDefect = Readonly<z.infer<typeof remainingDefectSchema>>;
 
 /** An instruction for work by hand, or commands of Succession without their option `--cluster`. */
 export type Remedy =

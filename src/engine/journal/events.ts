@@ -9,6 +9,7 @@ import { lostWritesSchema } from '../../model/write-probe.js';
 import { dependentTimesSchema } from '../contract/dependent.js';
 import { failureSchema } from '../contract/failure.js';
 import { lostMemberSchema } from '../contract/lost-member-schemas.js';
+import { remainingDefectSchema } from '../contract/member-check-schemas.js';
 import { knownObserverSchema } from '../contract/observer.js';
 import { approvalRequestSchema, approvalScopes, approvalSources } from '../contract/approvals.js';
 import { serverReportSchema } from '../../model/server-report.js';
@@ -200,6 +201,8 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     /** The value of `--approve`, if that option was given. */
     approvals: z.enum(approvalScopes).optional(),
     simulation: simulationFactsSchema.optional(),
+    /** The defects of members that the plan does not repair. Only the report reads them. Omitted if there are none. */
+    defects: z.array(remainingDefectSchema.readonly()).readonly().optional(),
     ...processFields,
   }),
   event('run-resumed', { by: z.string(), version: z.string(), ...processFields }),

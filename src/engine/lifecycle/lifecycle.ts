@@ -31,6 +31,7 @@ import { Journal, type JournalOptions, writing } from '../journal/journal.js';
 import { type JournalFault, readJournal } from '../journal/read-journal.js';
 import { takeLock, pidSpace } from '../lock/living-holder.js';
 import type { KnownObserver } from '../contract/observer.js';
+import type { RemainingDefect } from '../contract/member-checks.js';
 import { type PassedCheck, preflight } from '../observe/preflight.js';
 import {
   type FolderMark,
@@ -127,12 +128,14 @@ export async function startRun(ports: RunPorts, request: NewRun): Promise<Lifecy
       return removeFolder(folder, { kind: 'locked', by: before.by });
     const found = await preflight(ports, plan, request.hostCheck, {
       say: ports.note,
+      clusterFile: request.clusterFile,
       givenUpDisks: ports.options?.givenUpDisks,
     });
     if (found.kind === 'refused') return removeFolder(folder, found);
     const { journal, log } = await openLog(ports, folder.journal, null);
     return withJournalClosed(journal, async () => {
-      await log.append(runStartedEvent(ports, request));
+      const { defects } = found.kind === 'passed' ? found.check : found;
+      await log.append(runStartedEvent(ports, request, defects));
       if (found.kind !== 'passed') return stopBeforeLock(log, found.failure);
       const holder = holderOf(ports, folder.run);
       const taken = await takeLock(ports, holder, true);
@@ -225,12 +228,25 @@ const journalVersions = {
   'succession.plan/10': 'succession.journal/10',
 } as const;
 
-export function runStartedEvent(ports: RunPorts, request: NewRun): RunEvent {
+export function runStartedEvent(
+  ports: RunPorts,
+  request: NewRun,
+  defects: readonly RemainingDefect[] = [],
+): RunEvent {
   const { folder, purpose, cluster, clusterFile, plan, settings, observers, approvals, simulation } = request;
   const schema = journalVersions[plan.schema];
   const { run } = folder;
   const about = { schema, ...aboutProcess(ports), run, purpose, cluster, clusterFile } as const;
-  return { kind: 'run-started', ...about, plan, settings, observers, approvals, simulation };
+  return {
+    kind: 'run-started',
+    ...about,
+    plan,
+    settings,
+    observers,
+    approvals,
+    simulation,
+    ...(defects.length > 0 && { defects }),
+  };
 }
 
 export function holderOf(ports: RunPorts, run: string): LockHolder {

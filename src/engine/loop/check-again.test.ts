@@ -73,7 +73,7 @@ test.each([
     };
     const end = await startRun(
       { ...ports, runTasks, platform: { ...ports.platform, examine } },
-      { ...request, hostCheck: { atMs: ports.elapsedMs() - ageMs, withOtherData } },
+      { ...request, hostCheck: { atMs: ports.elapsedMs() - ageMs, withOtherData, defects: [] } },
     );
     expect([end.kind, depths]).toEqual(['finished', expected]);
   },

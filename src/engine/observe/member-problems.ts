@@ -148,7 +148,7 @@ export function problemsOf(
     takeNoConnection.includes(code) ? (host ?? []) : [],
   );
   const problems = defects.flatMap((defect): readonly HostProblem[] => {
-    const { code, host, remedy } = defect;
+    const { code, host, seen, remedy } = defect;
     const fault = defectFault(defect);
     if (host !== null && added.includes(host)) return [ofNewMember(fault)];
     if (code === 'old-address') return votesBeforeRestart(stages, host) ? [fault] : [];
@@ -161,7 +161,12 @@ export function problemsOf(
     if (repair !== null) return isNeeded ? [neededUntil(repair, fault)] : [];
     if (isNeeded || restartedObservers(plan).includes(fault.host)) return [fault];
     return isRepair || againstOwnSteps.includes(code)
-      ? [hostHint(fault.host, `has a defect: ${fault.seen}`, remedy)]
+      ? [
+          {
+            ...hostHint(fault.host, `has a defect: ${fault.seen}`, remedy),
+            defect: { code, host: fault.host, seen, remedy },
+          },
+        ]
       : [fault];
   });
   return [

@@ -25,8 +25,8 @@ import {
   workOn,
 } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
-import { notReady, type Readiness } from '../contract/host-problem.js';
-import type { MemberFinding } from '../contract/member-checks.js';
+import { notReady, type Readiness, remainingDefects } from '../contract/host-problem.js';
+import type { MemberFinding, RemainingDefect } from '../contract/member-checks.js';
 import type { HostObservation } from '../contract/observation.js';
 import type { Platform } from '../contract/platform.js';
 import { type UsedHost, usedHostRemedy } from '../contract/used-host.js';
@@ -54,11 +54,15 @@ import type { ExamRequest } from '../contract/examination.js';
 interface PreflightEnd {
   readonly kind: 'stopped' | 'refused';
   readonly failure: Failure;
+  /** With `stopped`: as in {@link PassedCheck}. */
+  readonly defects?: readonly RemainingDefect[];
 }
 
 /** A deep check that has found all hosts ready for a plan. `atMs`: its end, by `elapsedMs`. */
 export interface PassedCheck extends Pick<ExaminedPlan, 'withOtherData'> {
   readonly atMs: number;
+  /** The defects that the plan does not repair. */
+  readonly defects: readonly RemainingDefect[];
 }
 
 /** A check of the hosts counts for this long. If the operator reads the plan or the backup takes longer, the run repeats it. */
@@ -79,7 +83,7 @@ export async function preflight(
   { platform, signal, elapsedMs }: Pick<ObservePorts, 'platform' | 'signal' | 'elapsedMs'>,
   plan: Plan,
   earlier: PassedCheck | null | undefined,
-  request: Pick<ExamRequest, 'say' | 'givenUpDisks'> = {},
+  request: Pick<ExamRequest, 'say' | 'givenUpDisks' | 'clusterFile'> = {},
 ): Promise<PreflightEnd | PreflightPass> {
   const examine = (known: ClusterSnapshot | null): Promise<ExaminedPlan> =>
     examineFor(asObserved(platform, known), plan, { depth: 'deep', plan, ...request }, signal);
@@ -95,15 +99,19 @@ export async function preflight(
   }
   const failure = await planMisfit(platform, plan, { snapshot, used: examined?.used ?? [] }, signal);
   if (failure !== null) return { kind: 'refused', failure };
-  const check = recent ?? { atMs: elapsedMs(), withOtherData: examined?.withOtherData ?? [] };
-  return { kind: 'passed', check, snapshot };
+  return { kind: 'passed', check: recent ?? passedCheck(examined, elapsedMs()), snapshot };
+}
+
+function passedCheck(examined: ExaminedPlan | null, atMs: number): PassedCheck {
+  if (examined === null) return { atMs, withOtherData: [], defects: [] };
+  return { atMs, withOtherData: examined.withOtherData, defects: remainingDefects(examined.readiness) };
 }
 
 function endBy(readiness: Readiness): PreflightEnd {
-  return {
-    kind: readiness.kind === 'new-members-not-ready' ? 'stopped' : 'refused',
-    failure: notReadyForPlan(readiness),
-  };
+  const failure = notReadyForPlan(readiness);
+  return readiness.kind === 'new-members-not-ready'
+    ? { kind: 'stopped', failure, defects: remainingDefects(readiness) }
+    : { kind: 'refused', failure };
 }
 
 export function notReadyForPlan({ faults }: Readiness): Failure {

@@ -1,7 +1,7 @@
 // Finds out whether `apply` would start a plan now, with the checks that `apply` itself makes. Read-only.
 
 import type { Failure } from '../../engine/contract/failure.js';
-import { type HostProblem, hintNote } from '../../engine/contract/host-problem.js';
+import { type HostProblem, hintNote, remainingDefects } from '../../engine/contract/host-problem.js';
 import type { MemberFinding } from '../../engine/contract/member-checks.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
@@ -103,7 +103,10 @@ export async function checkReadiness(
     services: { ...(backup !== undefined && { backup }), ...(agentCount !== null && { agentCount }) },
     laterCommands: hints.flatMap(({ laterCommands = [] }) => laterCommands),
     refusal: kind === 'not-ready' ? notReadyForPlan(readiness) : null,
-    hostCheck: kind === 'ready' && used.length === 0 ? { atMs: performance.now(), withOtherData } : null,
+    hostCheck:
+      kind === 'ready' && used.length === 0
+        ? { atMs: performance.now(), withOtherData, defects: remainingDefects(readiness) }
+        : null,
     obstacles: failure === null ? faults.map(({ host, seen }) => `${host}: ${seen}`) : [failure.message],
     notes: [
       ...new Set(faults.map(faultNote)),

@@ -123,6 +123,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     deviations: state.deviations.flatMap((deviation) => eventMessage(deviation, state) ?? []),
     ...(unneeded.length > 0 && { unneededSteps: unneeded }),
     ...(state.lost.length === 0 ? {} : { lost: { members: state.lost, commands: repairsAfter(state) } }),
+    ...(begun?.defects === undefined ? {} : { defects: begun.defects }),
     ...keptDisksIn(records),
     ...effectsIn(state.processes ?? []),
     failure: state.failure,

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { dependentTimesSchema } from '../../engine/contract/dependent.js';
 import { failureSchema } from '../../engine/contract/failure.js';
 import { lostMemberSchema, offeredCommandSchema } from '../../engine/contract/lost-member-schemas.js';
+import { remainingDefectSchema } from '../../engine/contract/member-check-schemas.js';
 import { gateEvidenceSchema, stepProofSchema, takenStepSchema } from '../../engine/journal/events.js';
 import { stageKindSchema, versionStepSchema } from '../../planner/plan.js';
 import { taskOutputsSchema } from '../../engine/contract/task-data.js';
@@ -225,6 +226,8 @@ export const reportSchema = z.object({
       commands: z.array(offeredCommandSchema.readonly()).readonly(),
     })
     .optional(),
+  /** The defects of members that the run has found at its start, and does not repair. Absent: none. */
+  defects: z.array(remainingDefectSchema.readonly()).readonly().optional(),
   /** The disks that the run has kept before it emptied them or started their servers. Absent: none. */
   keptDisks: z.array(keptDiskSchema).readonly().optional(),
   /** What the restarts have changed in the servers, and what could not be compared. Absent: nothing. */

@@ -14,7 +14,7 @@ import { effectToDo } from './process-effects.js';
 import type { RunReport } from './report.js';
 
 export function toDoAnswer(report: RunReport): Answer {
-  const { run, status, failure, tasks } = report;
+  const { run, status, failure } = report;
   if (failure !== null)
     return {
       text: `${failure.responsible === 'operator' ? 'The operator' : capital(responsibleWords[failure.responsible])} must act`,
@@ -47,6 +47,27 @@ export function toDoAnswer(report: RunReport): Answer {
     case 'finished':
       break;
   }
+  return withDefects(report, toDoBesideDefects(report));
+}
+
+/** Plain `status` reads no transaction log, so it can call such a member healthy. */
+function withDefects({ defects = [], clusterFile }: RunReport, other: Answer): Answer {
+  if (defects.length === 0) return other;
+  const repair = `Repair ${formatList([...new Set(defects.map(({ host }) => host))])}`;
+  const sentences = defects.map(
+    ({ code, host, seen, remedy }) =>
+      `The run has not repaired a defect of ${host}: ${seen} (${code}). ${capital(remedy)}.`,
+  );
+  const check = `Check with ${spell({ kind: 'status', isDeep: true }, clusterFile)}.`;
+  return {
+    text: other.text === 'Nothing' ? repair : `${repair}. ${other.text}`,
+    more: [...sentences, check, other.more].join(' '),
+    tone: 'warn',
+  };
+}
+
+function toDoBesideDefects(report: RunReport): Answer {
+  const { tasks } = report;
   const ignored = tasks.filter((task) => task.ignoredBy !== null);
   const usual = toDoWhenFinished(report);
   const { members = [], commands = [] } = report.lost ?? {};
