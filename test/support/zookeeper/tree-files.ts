@@ -23,6 +23,16 @@ export function change(id: number, what: string, session = 1, at = id * 1000): B
   return recordOf(Buffer.concat([long(session), int(0), long(id), long(at), ...(body ?? [])]));
 }
 
+/** One `multi`. `parts`: as `what` of {@link change}. */
+export function multi(id: number, parts: readonly string[], session = 1): Buffer {
+  const header = change(id, '', session).subarray(12, -1);
+  const bodies = parts.flatMap((what) => {
+    const typed = change(id, what).subarray(12 + header.length, -1);
+    return [typed.subarray(0, 4), int(typed.length - 4), typed.subarray(4)];
+  });
+  return recordOf(Buffer.concat([header, int(14), int(parts.length), ...bodies]));
+}
+
 /** The same record as a leader logs it from 3.6. */
 export function withDigest(record: Buffer, digest: number): Buffer {
   return recordOf(Buffer.concat([record.subarray(12, -1), int(2), long(digest)]));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { dataFolderWith, type Files, logOf } from '../../../../test/support/zookeeper/history-files.js';
-import { change } from '../../../../test/support/zookeeper/tree-files.js';
+import { change, multi } from '../../../../test/support/zookeeper/tree-files.js';
 import { openLocalBackup } from '../../backup/open/local-backup.js';
 import { type DiskFiles, UnreadableFileError } from '../../storage/disk/disk-files.js';
 import { findDeletion } from './find-deletion.js';
@@ -55,6 +55,17 @@ test('another disk fills the gap that has the mistake', async () => {
 test('an ephemeral znode is known by its creation', async () => {
   const disk = await diskOf(log(1, '1 ephemeral /a/e, 2 delete /a/0, 1 set /a, 1 delete /a/e'));
   expect(await findDeletion([disk], '/a')).toMatchObject({ kind: 'found', zxid: 2n });
+});
+
+test('a child that a multi creates and deletes, as a restore does for a counter, is no deletion', async () => {
+  const mistake = ['create /a', 'create /a/b', 'delete /a/b', 'delete /a'].map((what, index) =>
+    change(index + 1, what, index < 2 ? 1 : 2),
+  );
+  const restored = multi(5, ['create /a', 'create /a/b', 'create /a/x', 'delete /a/x'], 3);
+  expect(await findDeletion([await diskOf(logOf(...mistake, restored))], '/a')).toMatchObject({ zxid: 3n });
+  const deleted = multi(2, ['delete /a/x', 'create /a/x', 'delete /a/x'], 3);
+  const disk = await diskOf(logOf(change(1, 'create /a/x'), deleted));
+  expect(await findDeletion([disk], '/a')).toMatchObject({ zxid: 2n });
 });
 
 function deny(): never {

@@ -91,9 +91,13 @@ async function readLog({ open }: DiskFiles, file: DiskFile, top: string): Promis
     else ranges.push({ first: mark, last: mark.zxid });
     const changes = operationsIn(content).filter(({ path }) => path === top || path.startsWith(below));
     if (changes.length === 0) return;
-    // A `multi` can create and delete one path several times. The last of these stays.
+    // A `multi` can create and delete one path several times. The last of these stays. A znode that it first creates
+    // and last deletes was never there: a restore raises a counter in that way.
     const ofNames = changes.filter(({ kind }) => kind === 'create' || kind === 'delete');
-    const lasting = [...new Map(ofNames.map((one) => [one.path, one])).values()];
+    const firstKinds = new Map(ofNames.toReversed().map(({ path, kind }) => [path, kind]));
+    const lasting = [...new Map(ofNames.map((one) => [one.path, one])).values()].filter(
+      ({ path, kind }) => kind === 'create' || firstKinds.get(path) === 'delete',
+    );
     steps.push({
       zxid: mark.zxid,
       at: mark.at,
