@@ -8,6 +8,7 @@ import type { Plan } from '../../planner/plan.js';
 import { transactionWords } from '../../planner/recovery/recovery-wording.js';
 import { restoreSourceWords, restoreWords } from '../../planner/restore/restore-plan.js';
 import type { ClientWrite, Restore } from '../../planner/restore/restore.js';
+import { hasSequentialName } from '../../servers/storage/formats/transaction-format.js';
 import type { RunReport } from '../report/report.js';
 import {
   type Answer,
@@ -53,7 +54,7 @@ export function restoreDocument(
         missing.map(({ path, znodes }) => (znodes === 1 ? path : `${path}, and ${znodes - 1} below it`)),
         extent,
       ),
-      ...named('Overwritten, after their present values are kept', overwrites, extent),
+      ...withOtherValues('Overwritten', ', after their present values are kept', overwrites, extent),
       ...leftSections(restore, extent),
       ...section('What clients will see', list(transactions === 0 ? [] : clientSentences(restore))),
       ...(next === null ? [] : section(next.purpose, verbatim([next.command]))),
@@ -89,7 +90,12 @@ function leftSections(restore: Restore, extent: Extent): readonly Section[] {
     ({ path: znode, what, wanted, reached }) => `${znode}: ${what} ${reached} instead of ${wanted}`,
   );
   return [
-    ...named('Left with another value or a lower version, which --overwrite sets', differing, extent),
+    ...withOtherValues(
+      'Left',
+      ' with another value or a lower version, which --overwrite sets',
+      differing,
+      extent,
+    ),
     ...named(
       'Left with another access list, which can be more open. No restore changes it: check it with getAcl',
       otherAcls,
@@ -102,6 +108,31 @@ function leftSections(restore: Restore, extent: Extent): readonly Section[] {
       extent,
     ),
     ...named(`Beyond the limit of ${maxExtraWrites} writes for versions and counters`, numbers, extent),
+  ];
+}
+
+/** A parent that was created anew counts from 0 again, so a producer gives its new items the names of deleted ones. */
+function withOtherValues(
+  fate: string,
+  usualWords: string,
+  paths: readonly string[],
+  extent: Extent,
+): readonly Section[] {
+  const advice = paragraph(
+    'If a client has created them after the deletion, they are new items with reused names, and --overwrite would replace them. ' +
+      'Stop that client, and get the former items with --to PATH instead.',
+  );
+  return [
+    ...named(
+      fate + usualWords,
+      paths.filter((path) => !hasSequentialName(path)),
+      extent,
+    ),
+    ...named(
+      `${fate}, with a sequential name and another value`,
+      paths.filter(hasSequentialName),
+      extent,
+    ).map((one) => ({ ...one, blocks: [...one.blocks, advice] })),
   ];
 }
 

@@ -147,3 +147,8 @@ function operationsOf(type: number, body: Fields): readonly Operation[] {
 export function parentPath(path: string): string {
   return path.slice(0, Math.max(0, path.lastIndexOf('/')));
 }
+
+/** ZooKeeper appends ten digits to the name of a sequential znode. */
+export function hasSequentialName(path: string): boolean {
+  return /\d{10}$/.test(path);
+}

@@ -7,6 +7,7 @@
 // unless they only take items from a queue before a recursive deletion begins.
 
 import type { TimedZxid } from '../formats/log-format.js';
+import { hasSequentialName } from '../formats/transaction-format.js';
 
 /** A transaction in the subtree. Without a created or a deleted path, it sets a value or an access list. */
 export interface SubtreeStep extends TimedZxid {
@@ -37,8 +38,6 @@ export const maxDeletionPauseMs = 60_000;
 const shortLifeMs = 60_000;
 /** The leader deletes empty containers and expired TTL znodes without a session. */
 const noSession = 0n;
-/** ZooKeeper appends ten digits to the name of a sequential znode. */
-const sequentialName = /\d{10}$/;
 
 /** One znode that a step has deleted. */
 interface Removal {
@@ -113,7 +112,7 @@ function followZnodes(top: string): (step: SubtreeStep) => readonly Removal[] {
       birth !== undefined &&
       at - birth.step.at < shortLifeMs &&
       (birth.step.session === session || birth.isNextItem);
-    return path !== top && (isShortLived || sequentialName.test(path)) ? 'routine' : 'lasting';
+    return path !== top && (isShortLived || hasSequentialName(path)) ? 'routine' : 'lasting';
   };
   return (step) => {
     const removals = step.deleted.map((path) => {
