@@ -49,7 +49,7 @@ function timeOf(typed: string): PastMoment {
   // A date such as February 30 is parsed as one in March.
   if (Number.isNaN(at) || new Date(`${onClock}Z`).toJSON() !== `${onClock}Z`)
     throw badInput(
-      `--before: '${typed}' is no time and no zxid.`,
+      `--before: '${typed}' is no time with a day, and no zxid.`,
       "  Write a day and a time, such as '2026-12-27 14:05', '2026-12-27 14:05:30 UTC' or 2026-12-27T14:05+01:00. Or write a zxid, such as 0x100000261.",
     );
   if (zone !== undefined) return { kind: 'time', at, assumedZone: null };

@@ -440,7 +440,7 @@ export const messageTable: readonly (KnownMessage | LogNotice)[] = [
       /Got unrecognized protocol version|Unreasonable buffer length|Initial message parsing error|Badly formed address|Got a short response|Invalid configLength in notification|is not ACKEPOCH|Exception reading or writing challenge|is not FOLLOWERINFO|Received packet with invalid packet|Unreasonable length = (?:-\d|\d{9}).*LearnerHandler/,
     severity: 'warning',
     cause:
-      'a connection to a port for members did not speak their protocol. Port checks, scanners and clients with a wrong port cause this',
+      'a connection to a port for members did not speak their protocol. Port checks, also those of `succession status` and of runs, scanners and clients with a wrong port cause this',
     advice:
       'let only members reach the quorum and election ports. If the sender is a member, compare its version, sslQuorum and server list with the others',
   },
