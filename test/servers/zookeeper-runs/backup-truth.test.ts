@@ -159,16 +159,25 @@ test('a follower that has just got the leader’s snapshot has old files, but a 
   expect(saved.member).not.toBe(lab.odd);
 });
 
-test('a leader that lacks znodes', async () => {
+test('a leader that lacks znodes is named, and its printed repair leads to a whole backup', async () => {
   const lab = await truthLab('3.8', 100);
   // Of members with the same zxid, the higher server id wins.
   await lab.diverge(lab.other);
   await lab.elect(1, lab.leader);
   expect(await lab.leaderOf(three)).toBe(lab.other);
-  const end = await lab.command('backup', join(lab.home, 'b.tar.gz'), '-o', 'json');
-  expect(end.status, end.err).toBe(0);
-  expect(JSON.parse(end.out)).toMatchObject({ differing: [lab.other], znodes: 907 });
-  expect(await verifyBackup({ file: join(lab.home, 'b.tar.gz') })).toMatchObject({ kind: 'whole' });
+  // Each follower writes a snapshot that the logged digests contradict.
+  await lab.write(lab.other, '/later', 200);
+  const refused = await lab.command('backup', join(lab.home, 'b.tar.gz'));
+  expect([refused.status, refused.err]).toEqual([5, expect.stringContaining('the leader has other data')]);
+  const repair = /succession (apply --rebuild .*)/.exec(refused.err)?.[1]?.split(' ') ?? [];
+  expect(repair).toContain(lab.other);
+  finishedReport(await run(lab.home, ...repair, '--yes', '-o', 'json'));
+
+  const saved = await lab.backUp();
+  expect(saved).toMatchObject({ differing: [], compared: 'digests' });
+  await lab.recover('--from-file', saved.file ?? '');
+  await lab.expectNodes(three, '/app', 300);
+  await lab.expectNodes(three, '/later', 200);
 });
 
 test.for(cases(['3.8'], ['3.4.14', '3.10.0']))('an emptied tree: %s', async (version) => {

@@ -34,8 +34,12 @@ export interface BackupJob {
 }
 
 export interface NoBackup {
-  /** `broken-off`: the output has a part of an archive. `no-majority`: the members differ, and nothing shows which are right. */
-  readonly kind: 'none-serves' | 'two-ensembles' | 'no-majority' | 'none-whole' | 'broken-off';
+  /**
+   * `broken-off`: the output has a part of an archive. `no-majority`: the members differ, and nothing shows which are right.
+   * `leader-differs`: followers log the digests of their leader, so with a wrong leader their files look damaged too.
+   */
+  readonly kind:
+    'none-serves' | 'two-ensembles' | 'no-majority' | 'leader-differs' | 'none-whole' | 'broken-off';
   /** A line for each member. */
   readonly seen: readonly string[];
   /** The members that were not tried, because their data differ from those of the majority. */
@@ -151,7 +155,7 @@ interface MemberSteps {
 /** The best member first. A failure leads to the next one, if the output can be rewound. */
 async function tryEachMember(
   { access, output, say, warn }: BackupJob,
-  { candidates, agreement: { differing }, evidence: compared }: ComparedMembers,
+  { candidates, leader, agreement: { differing, byDigests }, evidence: compared }: ComparedMembers,
   { scan, save }: MemberSteps,
 ): Promise<BackupEnd> {
   const evidence = new Map(compared);
@@ -178,7 +182,8 @@ async function tryEachMember(
       warn(`No backup from ${address}: ${reason}`);
     }
   }
-  return noBackup('none-whole', evidence, differing);
+  const isLeaderWrong = byDigests && differing.some(({ host }) => host === leader);
+  return noBackup(isLeaderWrong ? 'leader-differs' : 'none-whole', evidence, differing);
 }
 
 function chooseFiles({ access, say }: BackupJob, { address }: Candidate): Promise<ChosenParts> {
