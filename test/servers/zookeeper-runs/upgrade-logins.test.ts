@@ -74,7 +74,8 @@ test('a server with its own fips-mode=true prevents the upgrade, unless its JAAS
   expect(planned.out + planned.err).not.toContain('fips-mode=true');
 });
 
-test.each(cases(['3.10.0'], ['3.9.7']))(
+// The tests share their servers, so the versions must rise.
+test.each(cases(['3.10.0'], ['3.9.7']).toReversed())(
   'the client reads its znode on each member after the upgrade to %s',
   async (version) => {
     await offerVersions(place.lab.directory, [await distributionFor(version)]);
