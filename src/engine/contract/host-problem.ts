@@ -20,8 +20,8 @@ export interface HostProblem {
   readonly remedy: string;
   /** For a hint: commands that work after the run. */
   readonly laterCommands?: Failure['commands'];
-  /** For a hint: the defect that the plan neither repairs nor depends on. */
-  readonly defect?: RemainingDefect;
+  /** For a hint: the defects that the plan neither repairs nor depends on. */
+  readonly defects?: readonly RemainingDefect[];
 }
 
 /** A problem that keeps the run from beginning. */
@@ -103,5 +103,5 @@ export function notReady(faults: readonly HostProblem[], expected: string): Fail
 
 /** The defects that the members will still have after the run. */
 export function remainingDefects({ hints }: Readiness): readonly RemainingDefect[] {
-  return hints.flatMap(({ defect }) => defect ?? []);
+  return hints.flatMap(({ defects }) => defects ?? []);
 }

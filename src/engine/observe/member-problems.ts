@@ -164,7 +164,7 @@ export function problemsOf(
       ? [
           {
             ...hostHint(fault.host, `has a defect: ${fault.seen}`, remedy),
-            defect: { code, host: fault.host, seen, remedy },
+            defects: [{ code, host: fault.host, seen, remedy }],
           },
         ]
       : [fault];
@@ -377,11 +377,15 @@ function changeHints(findings: readonly MemberFinding[]): readonly HostProblem[]
     ({ code, seen, remedy }) => {
       const hosts = shown.flatMap((finding) => (finding.seen === seen ? (finding.host ?? []) : []));
       const instruction = code === 'options-changed' ? 'check that you want this' : remedy;
-      return hostHint(
+      const hint = hostHint(
         hosts.length === 0 ? 'In this ensemble,' : `On ${formatList(hosts)},`,
         seen,
         instruction,
       );
+      // The operator can have restarted the members for that very line, so the report must not say that all is done.
+      return code === 'ignored-setting'
+        ? { ...hint, defects: hosts.map((host) => ({ code, host, seen, remedy })) }
+        : hint;
     },
   );
 }

@@ -53,10 +53,13 @@ export function toDoAnswer(report: RunReport): Answer {
 /** Plain `status` reads no transaction log, so it can call such a member healthy. */
 function withDefects({ defects = [], clusterFile }: RunReport, other: Answer): Answer {
   if (defects.length === 0) return other;
-  const repair = `Repair ${formatList([...new Set(defects.map(({ host }) => host))])}`;
-  const sentences = defects.map(
-    ({ code, host, seen, remedy }) =>
-      `The run has not repaired a defect of ${host}: ${seen} (${code}). ${capital(remedy)}.`,
+  const hostsOf = (some: typeof defects): string => formatList([...new Set(some.map(({ host }) => host))]);
+  const repair = `Repair ${hostsOf(defects)}`;
+  const sentences = new Set(
+    defects.map(({ code, seen, remedy }) => {
+      const alike = defects.filter((one) => one.seen === seen && one.remedy === remedy);
+      return `The run has not repaired a defect of ${hostsOf(alike)}: ${seen} (${code}). ${capital(remedy)}.`;
+    }),
   );
   const check = `Check with ${spell({ kind: 'status', isDeep: true }, clusterFile)}.`;
   return {

@@ -104,6 +104,7 @@ sleep 1; systemctl daemon-reload; systemctl restart zookeeper`,
     );
     const end = await zk.cli('apply', '--restart', '--yes', '--no-backup');
     expect([end.status, end.out + end.err]).toEqual([0, expect.stringContaining(file)]);
+    expect(end.out + end.err).toMatch(/To do +Repair zk1, zk2 and zk3/);
     expect(await zk.hosts.on('zk1', 'pgrep -ax java')).toContain('-Xmx128m');
     // The drop-in is now older than the servers.
     expect(await zk.findings()).toMatchObject(members.map((host) => ({ code: 'ignored-setting', host })));
