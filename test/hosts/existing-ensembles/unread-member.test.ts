@@ -49,6 +49,9 @@ describe.skipIf(whyNoHosts() !== null)('an unread member', () => {
     // A new member creates its first log at the first transaction.
     await zk.start();
     const server = (await zk.hosts.on('zk1', 'systemctl show -p MainPID --value zookeeper')).trim();
+    // After a failed write, ZooKeeper ends its process only sometimes. Otherwise it joins the leader again and again.
+    const end = `journalctl -f -n all _PID=${server} | { grep -q 'Severe unrecoverable error' && kill -9 ${server}; }`;
+    await zk.hosts.on('zk1', `systemd-run --unit test-end sh -c "${end}"`);
     await zk.hosts.on('zk1', hiddenDefects['version-2 belongs to root'].cause);
     const refused = { status: 5, err: expect.stringContaining('data-unwritable') as unknown };
     expect(await zk.cli('plan', '--restart')).toMatchObject(refused);
