@@ -150,7 +150,7 @@ print -r -- "$out"
 
 test('every command offers its own options and those of the program', async () => {
   for (const command of [...program.commands, ...program.commands.flatMap((one) => one.commands)]) {
-    const path = [...(command.parent === program ? [] : ['lab']), command.name()];
+    const path = [...(command.parent === program ? [] : [command.parent?.name() ?? '']), command.name()];
     const offers = await offersFor(program, [...path, '--'], () => Promise.resolve([]));
     const names = offers.map((line) => line.split('\t')[0]);
     for (const { long, hidden } of [...command.options, ...program.options])
