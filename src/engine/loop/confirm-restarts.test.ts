@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
+import { Crash } from '../../../test/support/run-model/model-platform.js';
 import { trialsFolder } from '../../../test/support/run-model/model-run.js';
 import { effectsIn } from '../../output/report/process-effects.js';
 import type { Platform } from '../contract/platform.js';
@@ -68,7 +69,47 @@ test('a heap that is not in force stops the run at the first member, which each 
   expect([restarted().length, await results()]).toEqual([5, Array(3).fill('96 MB 200 MB in-force')]);
 });
 
-test('after such a stop, the run can be rolled back', async () => {
+/** Ends the first process after the restart of the first member, and before the reading of its process. */
+async function interrupted(heapAfterCorrection: string) {
+  const rig = await raising(heapAfterCorrection);
+  const { onRecord } = rig.trial;
+  rig.trial.onRecord = (record, state) => {
+    onRecord(record, state);
+    if (record.kind === 'step-acted' && state.resumes === 0) throw new Crash();
+  };
+  await rig.trial.start();
+  rig.start.heap = '200 MB';
+  return rig;
+}
+
+test.each(['150 MB', '96 MB'])(
+  'a member whose files were corrected to %s before a resume is not judged by their former text',
+  async (heap) => {
+    const { trial, restarted } = await interrupted(heap);
+    expect((await trial.resume()).kind).toBe('finished');
+    const { effects } = effectsIn((await trial.state()).processes ?? []);
+    expect(effects?.values.filter(({ result }) => result !== 'in-force')).toEqual([]);
+    expect(effects?.notCompared).toEqual([
+      { host: restarted()[0], seen: expect.stringContaining('java.env set the heap to 200 MB') as unknown },
+    ]);
+  },
+);
+
+test('a change that is in force after a resume is confirmed', async () => {
+  const { trial, results } = await interrupted('200 MB');
+  expect((await trial.resume()).kind).toBe('finished');
+  expect(await results()).toEqual(Array(3).fill('96 MB 200 MB in-force'));
+  expect(effectsIn((await trial.state()).processes ?? []).effects?.notCompared).toEqual([]);
+});
+
+test('after a resume, a heap that is not in force stops the run at the next member', async () => {
+  const { trial, start, restarted } = await interrupted('96 MB');
+  start.heap = '96 MB';
+  expect(await trial.resume()).toMatchObject({ kind: 'stopped', failure: { ignoredAs: 'settings' } });
+  expect(new Set(restarted()).size).toBe(2);
+});
+
+test('after a stop for a heap, the run can be rolled back', async () => {
   const { trial } = await raising('96 MB');
   expect([(await trial.start()).kind, (await trial.rollback()).kind]).toEqual(['stopped', 'finished']);
 });

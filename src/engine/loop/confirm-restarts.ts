@@ -10,6 +10,7 @@ import { newSettingsOf, restartFactsOf, rollingWorkOf } from '../../planner/work
 import type { Failure } from '../contract/failure.js';
 import {
   effectOf,
+  ownSetting,
   type PendingChange,
   type ProcessComparison,
   titleOf,
@@ -93,6 +94,7 @@ async function recordAfterRestart(
   let failure: Failure | null = null;
   for (const host of hosts) {
     const process = processes.get(host) ?? null;
+    await withdrawDoubtfulChanges(run, stage, host, process);
     const before = run.log
       .state()
       .processes?.findLast((one) => one.stage === stage.number && one.host === host && one.when === 'before');
@@ -106,6 +108,35 @@ async function recordAfterRestart(
     if (stops && process !== null) failure ??= notInForce(stage, host, missing, process);
   }
   return failure;
+}
+
+/**
+ * Before a `resume`, the operator can have corrected the files, for example because the server did not start with them. They
+ * are older than the new process, so they show no change. What it lacks is then only reported, and the next member decides.
+ */
+async function withdrawDoubtfulChanges(
+  run: Run,
+  stage: Stage,
+  host: Address,
+  after: ProcessComparison | null,
+): Promise<void> {
+  const state = run.log.state();
+  const last = lastProcessRecord(state, stage, host);
+  if (last?.when !== 'before' || last.process === null) return;
+  const { process, steps } = last;
+  const doubtful = process.pending.filter(
+    (change) => change.source !== ownSetting && ['unchanged', 'other'].includes(effectOf(change, after)),
+  );
+  const wasResumed = stepsAfter(state, stage, last).some(({ session }) => session !== state.resumes);
+  if (!wasResumed || doubtful.length === 0) return;
+  const pending = process.pending.filter((change) => !doubtful.includes(change));
+  const unread = [...process.unread, ...doubtful.map(doubtWords)];
+  await record(run, stage, { host, when: 'before', steps, process: { ...process, pending, unread } });
+}
+
+function doubtWords({ name, asked, source }: PendingChange): string {
+  const wish = asked === null ? `no longer had ${titleOf(name)}` : `set ${titleOf(name)} to ${asked}`;
+  return `${source} ${wish}. The server differs from that, which a correction before the resume would explain`;
 }
 
 async function readProcesses(run: Run, stage: Stage, members: readonly Address[]): Promise<Processes> {
@@ -143,7 +174,9 @@ export async function recordStoppedMember(run: Run, stage: Stage, host: Address)
 function record(
   { log }: Run,
   stage: Stage,
-  fields: Pick<ProcessRecord, 'host' | 'when' | 'process' | 'stops' | 'missing'>,
+  fields: Pick<ProcessRecord, 'host' | 'when' | 'process' | 'stops' | 'missing'> & {
+    readonly steps?: number;
+  },
 ): Promise<unknown> {
   const steps = stepsTakenIn(log.state(), stage).length;
   return log.append({
