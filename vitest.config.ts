@@ -15,6 +15,9 @@ const alone = [
 /** It replaces a module, so other files must not have loaded that module before. */
 const mocking = 'test/model/conformance/mutants.test.ts';
 
+// As the first shell of its process tree, `bash -c` takes Node's pipes for a remote login, and runs the user's ~/.bashrc.
+if (!(Number(process.env['SHLVL']) > 0)) process.env['SHLVL'] = '1';
+
 const common = {
   setupFiles: [
     'test/support/last-begin.ts',
