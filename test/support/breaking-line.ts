@@ -37,10 +37,17 @@ export function breakingLine(
     });
     input?.pipe(line);
     if (output !== undefined) line.pipe(output, { end: false });
+    // The bytes that have passed still arrive after another line has broken. Otherwise a quick sender allows no progress.
+    const endInput = (): void => {
+      input?.unpipe(line);
+      line.end();
+    };
+    if (input !== undefined) options.signal.addEventListener('abort', endInput);
     const result = await transport.run(host, command, {
       ...options,
-      ...(input === undefined ? { output: line } : { input: line }),
+      ...(input === undefined ? { output: line } : { input: line, signal: new AbortController().signal }),
     });
+    options.signal.removeEventListener('abort', endInput);
     if (output !== undefined) await finished(line.end(), { signal: options.signal }).catch(() => undefined);
     carried.push(Math.min(seen, limit));
     if (seen <= limit) return result;
