@@ -64,14 +64,14 @@ async function truthLab(version: string, snapCount: number) {
     },
     /** The member starts without its second log, and so lacks znodes. */
     diverge: async (member: string): Promise<void> => {
-      await lab.write(leader, '/app', 300);
+      await lab.write(leader, '/app', 3 * snapCount);
       await lab.order('kill', member);
       const folder = join(lab.dataOf(member), 'version-2');
       const lost = [namesIn(folder, 'log').at(-2) ?? '', ...namesIn(folder, 'snapshot').slice(0, -1)];
       for (const name of lost) rmSync(join(folder, name));
       await lab.start(member);
       await lab.write(leader, '/more', 600);
-      expect((await lab.namesOn(member, '/app')).length).toBeLessThan(300);
+      expect((await lab.namesOn(member, '/app')).length).toBeLessThan(3 * snapCount);
     },
   };
 }
@@ -160,13 +160,22 @@ test('a follower that has just got the leader’s snapshot has old files, but a 
 });
 
 test('a leader that lacks znodes is named, and its printed repair leads to a whole backup', async () => {
-  const lab = await truthLab('3.8', 100);
+  const lab = await truthLab('3.8', 400);
   // Of members with the same zxid, the higher server id wins.
   await lab.diverge(lab.other);
   await lab.elect(1, lab.leader);
   expect(await lab.leaderOf(three)).toBe(lab.other);
-  // Each follower writes a snapshot that the logged digests contradict.
   await lab.write(lab.other, '/later', 200);
+  // The logged digests contradict the newest snapshot of each follower. The next one, at least 200 transactions later, must not
+  // come during the backup: it could end with one of the backup's refused writes, which have no digest.
+  const newestSnapshot = (member: string) =>
+    parseFileName(namesIn(join(lab.dataOf(member), 'version-2'), 'snapshot')[0] ?? '')?.zxid ?? 0n;
+  const haveNewSnapshots = async (): Promise<boolean> => {
+    await lab.write(lab.other, `/further-${randomInt(1e9)}`, 30);
+    const zxid = BigInt((await lab.observe(lab.other)).zxid ?? 0);
+    return [lab.leader, lab.odd].every((member) => zxid - newestSnapshot(member) < 100n);
+  };
+  await expect.poll(haveNewSnapshots, { timeout: 120_000 }).toBe(true);
   const refused = await lab.command('backup', join(lab.home, 'b.tar.gz'));
   expect([refused.status, refused.err]).toEqual([5, expect.stringContaining('the leader has other data')]);
   const repair = /succession (apply --rebuild .*)/.exec(refused.err)?.[1]?.split(' ') ?? [];
@@ -176,7 +185,7 @@ test('a leader that lacks znodes is named, and its printed repair leads to a who
   const saved = await lab.backUp();
   expect(saved).toMatchObject({ differing: [], compared: 'digests' });
   await lab.recover('--from-file', saved.file ?? '');
-  await lab.expectNodes(three, '/app', 300);
+  await lab.expectNodes(three, '/app', 1200);
   await lab.expectNodes(three, '/later', 200);
 });
 
