@@ -82,7 +82,13 @@ export class KubernetesLab {
     await this.admin(
       ['helm', ...release, `--namespace=${namespace}`, '--create-namespace', ...options],
       JSON.stringify(values),
-    );
+    ).catch(async (error: unknown) => {
+      // Helm only counts the pods that are not Ready, and the cluster ends with the test.
+      const seen = await this.admin(['kubectl', 'get', 'pods,pvc,events', `--namespace=${namespace}`]).catch(
+        String,
+      );
+      throw new Error(`${String(error)}\n${seen}`, { cause: error });
+    });
   }
 
   /** Writes a kubeconfig for an account that has only the Role in the manual, up to these rights. Returns its path. */

@@ -85,7 +85,8 @@ for image in "$KUBE_WORK"/images/*.tar; do ctr -n k8s.io images import "$image";
 wait_for 180 kubectl get --raw /readyz
 start kube-controller-manager --kubeconfig=kubeconfig --leader-elect=false --secure-port=0 \
   --service-account-private-key-file=key.pem --root-ca-file=cert.pem --flex-volume-plugin-dir="$STATE/plugins"
-start kube-scheduler --kubeconfig=kubeconfig --leader-elect=false --secure-port=0
+# The scheduler can miss that a claim is bound (kubernetes#73216). By default it tries that pod again when Helm has given up.
+start kube-scheduler --kubeconfig=kubeconfig --leader-elect=false --secure-port=0 --pod-max-in-unschedulable-pods-duration=10s
 cat >kubelet.yaml <<END
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
