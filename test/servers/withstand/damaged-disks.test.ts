@@ -55,7 +55,7 @@ async function judge({ lab, load, lacking }: History, folder: string, story: str
   rmSync(copy, { recursive: true, force: true });
   mkdirSync(join(copy, 'version-2'), { recursive: true });
   for (const { file, from, to } of needed) {
-    const env = { ...process.env, file: files.pathOf(file), from: `${from}`, to: `${to}` };
+    const env = { ...process.env, file: files.pathOf(file), from: `${from}`, to: `${to}`, arrived: '0' };
     execFileSync('sh', ['-c', `${filePart}\nfile_part >"$1"`, 'sh', join(copy, 'version-2', file.name)], {
       env,
     });
