@@ -104,7 +104,7 @@ class KerberosProcess {
 
   #start(): ChildProcess {
     const isSource = import.meta.url.endsWith('.ts');
-    const program = isSource ? '../../../dist/kerberos-program.js' : './kerberos-program.js';
+    const program = isSource ? '../../../../dist/kerberos-program.js' : './kerberos-program.js';
     const child = fork(fileURLToPath(new URL(program, import.meta.url)), {
       env: { ...withoutSecrets(process.env), ...this.#environment },
       stdio: 'ignore',
