@@ -263,6 +263,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
   /**
    * The process on `host`, before or after a restart that is to change it. `steps`: how many steps the stage had taken. `process` is
    * null for a server that was stopped or not read. With `stops`, the run stops for the changes that are `missing`.
+   * `doubtful`: changes that the server lacks, and that its files may no longer ask for.
    */
   event('process-read', {
     schema: z.literal('succession.journal/10'),
@@ -273,6 +274,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     process: processComparisonSchema.nullable(),
     stops: z.literal(true).optional(),
     missing: z.array(pendingChangeSchema.readonly()).readonly().optional(),
+    doubtful: z.array(pendingChangeSchema.readonly()).readonly().optional(),
   }),
   /** The remaining steps of a stage are not the `planned` ones: another member leads, or see `unneededSteps`. */
   event('steps-reordered', {

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
 import { Crash } from '../../../test/support/run-model/model-platform.js';
 import { trialsFolder } from '../../../test/support/run-model/model-run.js';
-import { effectsIn } from '../../output/report/process-effects.js';
+import { effectFacts, effectsIn } from '../../output/report/process-effects.js';
+import type { ReportBody } from '../../output/report/report.js';
 import type { Platform } from '../contract/platform.js';
 import type { ProcessComparison } from '../contract/process-changes.js';
 
@@ -90,8 +91,13 @@ test.each(['150 MB', '96 MB'])(
     const { effects } = effectsIn((await trial.state()).processes ?? []);
     expect(effects?.values.filter(({ result }) => result !== 'in-force')).toEqual([]);
     expect(effects?.notCompared).toEqual([
-      { host: restarted()[0], seen: expect.stringContaining('java.env set the heap to 200 MB') as unknown },
+      {
+        host: restarted()[0],
+        lacks: 'heap',
+        seen: expect.stringContaining('java.env set the heap to 200 MB') as unknown,
+      },
     ]);
+    expect(effectFacts({ effects } as ReportBody)).toMatchObject([{ text: 'Not confirmed', tone: 'warn' }]);
   },
 );
 
@@ -99,7 +105,9 @@ test('a change that is in force after a resume is confirmed', async () => {
   const { trial, results } = await interrupted('200 MB');
   expect((await trial.resume()).kind).toBe('finished');
   expect(await results()).toEqual(Array(3).fill('96 MB 200 MB in-force'));
-  expect(effectsIn((await trial.state()).processes ?? []).effects?.notCompared).toEqual([]);
+  const report = effectsIn((await trial.state()).processes ?? []);
+  expect(report.effects?.notCompared).toEqual([]);
+  expect(effectFacts(report as ReportBody)).toMatchObject([{ text: 'In force' }]);
 });
 
 test('after a resume, a heap that is not in force stops the run at the next member', async () => {

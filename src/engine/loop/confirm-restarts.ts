@@ -130,13 +130,7 @@ async function withdrawDoubtfulChanges(
   const wasResumed = stepsAfter(state, stage, last).some(({ session }) => session !== state.resumes);
   if (!wasResumed || doubtful.length === 0) return;
   const pending = process.pending.filter((change) => !doubtful.includes(change));
-  const unread = [...process.unread, ...doubtful.map(doubtWords)];
-  await record(run, stage, { host, when: 'before', steps, process: { ...process, pending, unread } });
-}
-
-function doubtWords({ name, asked, source }: PendingChange): string {
-  const wish = asked === null ? `no longer had ${titleOf(name)}` : `set ${titleOf(name)} to ${asked}`;
-  return `${source} ${wish}. The server differs from that, which a correction before the resume would explain`;
+  await record(run, stage, { host, when: 'before', steps, process: { ...process, pending }, doubtful });
 }
 
 async function readProcesses(run: Run, stage: Stage, members: readonly Address[]): Promise<Processes> {
@@ -174,7 +168,7 @@ export async function recordStoppedMember(run: Run, stage: Stage, host: Address)
 function record(
   { log }: Run,
   stage: Stage,
-  fields: Pick<ProcessRecord, 'host' | 'when' | 'process' | 'stops' | 'missing'> & {
+  fields: Pick<ProcessRecord, 'host' | 'when' | 'process' | 'stops' | 'missing' | 'doubtful'> & {
     readonly steps?: number;
   },
 ): Promise<unknown> {

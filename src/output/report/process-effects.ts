@@ -20,10 +20,20 @@ export function effectsIn(records: readonly ProcessRecord[]): Pick<ReportBody, '
   const hosts = [...new Set(records.map(({ host }) => host))].toSorted().flatMap((host) => {
     const own = records.filter((record) => record.host === host);
     const end = own.findLastIndex(({ when }) => when === 'after');
-    const expected = own.slice(0, end).findLast(({ when }) => when === 'before')?.process;
-    return end === -1
-      ? []
-      : [effectsOn(host, own[0]?.process ?? null, expected ?? null, own[end]?.process ?? null)];
+    const expected = own.slice(0, end).findLast(({ when }) => when === 'before');
+    if (end === -1) return [];
+    const { values, notCompared } = effectsOn(
+      host,
+      own[0]?.process ?? null,
+      expected?.process ?? null,
+      own[end]?.process ?? null,
+    );
+    const doubts = (expected?.doubtful ?? []).map((one) => ({
+      host,
+      seen: doubtWords(one),
+      lacks: one.name,
+    }));
+    return [{ values, notCompared: [...notCompared, ...doubts] }];
   });
   const effects = {
     values: hosts.flatMap(({ values }) => values),
@@ -78,6 +88,11 @@ function stoppedWords(after: ProcessComparison | null): string {
   return `it was stopped, so its files were not compared${heap === null ? '' : `. It now has a heap of ${heap}`}`;
 }
 
+function doubtWords({ name, asked, source }: PendingChange): string {
+  const wish = asked === null ? `no longer had ${titleOf(name)}` : `set ${titleOf(name)} to ${asked}`;
+  return `${source} ${wish}, but the server differs. Unless you corrected that before the resume, the change is not in force`;
+}
+
 function changedNames(first: ProcessComparison | null, after: ProcessComparison | null): readonly string[] {
   if (first === null || after === null) return [];
   const options = first.options && after.options ? Object.keys({ ...first.options, ...after.options }) : [];
@@ -119,6 +134,8 @@ export function effectFacts({ effects }: ReportBody): readonly Fact[] {
     ...(effects.notCompared.length === 0 ? [] : ['Not all could be compared: see below.']),
   ].join(' ');
   if (missing !== '') return [{ label: 'Effect', text: 'Not in force', more, tone: 'warn' }];
+  if (effects.notCompared.some(({ lacks }) => lacks !== undefined))
+    return [{ label: 'Effect', text: 'Not confirmed', more, tone: 'warn' }];
   const isConfirmed = unread === '' && applied !== '';
   return [{ label: 'Effect', text: isConfirmed ? 'In force' : 'Not confirmed', more }];
 }

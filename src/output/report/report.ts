@@ -234,7 +234,10 @@ export const reportSchema = z.object({
   effects: z
     .object({
       values: z.array(value.readonly()).readonly(),
-      notCompared: z.array(z.object({ host: address, seen: z.string() }).readonly()).readonly(),
+      /** `lacks`: the name of a change that the server lacks, and that its files may no longer ask for. */
+      notCompared: z
+        .array(z.object({ host: address, seen: z.string(), lacks: z.string().optional() }).readonly())
+        .readonly(),
     })
     .optional(),
   failure: failureSchema.nullable(),
