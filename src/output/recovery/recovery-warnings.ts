@@ -78,7 +78,8 @@ export function clientSentences({ from, to }: Members, recovery: Recovery): read
 const stepBackSentences = [
   'Applications act on the old values, and undoing this recovery does not undo that. For example, Kafka deletes messages by a former retention. If you can, stop them first, and check their settings before they start.',
   'Kafka: after the recovery, stop all brokers, and only then start them. A rolling restart is not enough, because brokers ignore a controller whose epoch has gone back.',
-  'Kafka: then look for under-replicated partitions. If a follower keeps logging "out of range", stop its broker, move the folder of that partition out of log.dirs, and start it.',
+  'Kafka: then restart its producers and consumers. They remember later leader epochs, and may not find the leader of a partition.',
+  'Kafka: last, look for under-replicated partitions. If a follower keeps logging "out of range", stop its broker, move the folder of that partition out of log.dirs, and start it.',
 ];
 
 function sessionWords(recovery: Recovery): string {

@@ -1,4 +1,4 @@
-// A restore under real Kafka, whose brokers and producer keep running.
+// A restore under real Kafka, whose brokers and producer run while it happens.
 // @module-tag long
 
 import { renameSync } from 'node:fs';
@@ -51,6 +51,8 @@ test(
     expect(Number(await valueOf('/controller_epoch'))).toBeLessThan(4);
     await Promise.all(kafka.ids.map((id) => kafka.stop(id)));
     await Promise.all(kafka.ids.map(kafka.start));
+    expect(printed).toContain('Kafka: then restart its producers and consumers.');
+    kafka.restartProducer();
 
     expect(await kafka.send('new')).toBe(100);
     expect(await kafka.send('old')).toBe(100);

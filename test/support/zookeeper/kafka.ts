@@ -49,20 +49,24 @@ export async function kafkaBrokers(folder: string, zookeeper: string, endpoints:
 
   // The first broker creates the cluster's id.
   for (const id of ids) await start(id);
-  const producer = converse('java', [
-    ...java,
-    '-Dorg.slf4j.simpleLogger.defaultLogLevel=error',
-    join(import.meta.dirname, 'KafkaSends.java'),
-    endpoints.join(),
-  ]);
+  const client = (): ReturnType<typeof converse> =>
+    converse('java', [
+      ...java,
+      '-Dorg.slf4j.simpleLogger.defaultLogLevel=error',
+      join(import.meta.dirname, 'KafkaSends.java'),
+      endpoints.join(),
+    ]);
+  let producer = client();
   return {
     ids,
     start,
     stop,
     folderOf,
     /** Creates the topic if necessary. The answer: how many of 100 records were acknowledged. */
-    send: producer,
+    send: (topic: string) => producer(topic),
     /** How many records of the topic a new consumer gets. */
     read: (topic: string) => producer(`read ${topic}`),
+    /** Later sends come from a new process, which has no metadata yet. */
+    restartProducer: (): void => void (producer = client()),
   };
 }
