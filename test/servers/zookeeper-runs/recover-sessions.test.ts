@@ -15,6 +15,8 @@ const patience = { timeout: 90_000, interval: 200 };
 async function labWithClients(servers: readonly string[], options: Parameters<typeof losingLab>[2] = {}) {
   const lab = await losingLab(servers, options.observers?.map(({ address }) => address) ?? [], options);
   const all = [...servers, ...(options.observers ?? []).map(({ address }) => address)];
+  // 3.4 need not write a snapshot, and `backup` refuses logs alone that begin in a later epoch.
+  await lab.write('zk1', '/before', 0);
   await lab.order('kill', ...all);
   for (const server of all)
     appendFileSync(viewOf(lab.lab.cluster, server).configurationPath, '\nmaxSessionTimeout=40000\n');
