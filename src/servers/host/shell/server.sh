@@ -36,9 +36,14 @@ process_name() {
 }
 
 # started_at PID
-# Prints when the process began, in seconds since 1970, rounded up.
+# Prints the first whole second after the process began, counted from 1970. So a file that was written before has a lower time.
+# Each error of the reading leads to a later second: a delay before `date`, a `date` without fractions, and 0.02 s for the ticks.
 started_at() {
-  process_name "$1" | awk -F / -v now="$(date +%s)" '{ getline up <"/proc/uptime"; printf "%.0f", now - up + $3 / 100 + 1 }'
+  read -r since_boot _ </proc/uptime
+  process_name "$1" | awk -F / -v up="$since_boot" -v now="$(date +%s.%N)" '{
+    if (now !~ /\.[0-9]+$/) now = int(now) + 1
+    printf "%.0f", int(now - up + $3 / 100 + 0.02) + 1
+  }'
 }
 
 # java_started_at PID
