@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { familyOf, hasRollingChangeBug, isOlder, resolvesNamesAgain } from './family.js';
+import { familyOf, isOlder } from './family.js';
 
 test.each([
   ['3.4.4', undefined],
@@ -20,17 +20,6 @@ test.each([
 });
 
 test.each([
-  ['3.5.8', true],
-  ['3.5.9', false],
-  ['3.6.1', true],
-  ['3.6.2', false],
-  ['3.7.0', false],
-  ['3.4.14', false],
-])('version %s loses commits in a rolling change: %s', (version, bug) => {
-  expect(hasRollingChangeBug(version)).toBe(bug);
-});
-
-test.each([
   ['3.4.6', '3.4.14', true],
   ['3.4.14', '3.4.6', false],
   ['3.6.4', '3.7.2', true],
@@ -38,13 +27,4 @@ test.each([
   ['3.10.0', '3.9.3', false],
 ])('a server with %s is too old for a leader with %s: %s', (own, leader, older) => {
   expect(isOlder(own, leader)).toBe(older);
-});
-
-test('only the first releases of 3.4 and of 3.5 keep the addresses of their start', () => {
-  const versions = ['3.4.6', '3.4.7', '3.4.14', '3.5.0', '3.5.3-beta', '3.5.4-beta', '3.5.10'];
-  expect(versions.filter((version) => !resolvesNamesAgain(version))).toEqual([
-    '3.4.6',
-    '3.5.0',
-    '3.5.3-beta',
-  ]);
 });

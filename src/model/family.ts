@@ -7,8 +7,8 @@
  * - `3.4.13`: dials back to the address in its own list; ignores votes for unknown ids (ZOOKEEPER-2988).
  * - `3.5.4`: dials back to the calling address (ZOOKEEPER-107); only members' acknowledgements count.
  *
- * 3.5.0 to 3.5.3 belong to `3.5.4`: they only differ for votes of unknown ids, and `hasRollingChangeBug`
- * excludes changes of their server list.
+ * 3.5.0 to 3.5.3 belong to `3.5.4`: they only differ for votes of unknown ids, and their server list never
+ * changes while they run (ZOOKEEPER-3829 in releases.ts).
  */
 export type ZooKeeperFamily = '3.4.6' | '3.4.13' | '3.5.4';
 
@@ -37,30 +37,4 @@ function seriesOf(version: string): number {
 export function isOlder(version: string, other: string): boolean {
   const [own = '', theirs = ''] = [version, other].map(familyOf);
   return seriesOf(version) < seriesOf(other) || own.localeCompare(theirs, 'en', { numeric: true }) < 0;
-}
-
-/**
- * Whether an update of one server after the other can leave a leader that cannot commit: 3.5.0–3.5.8, 3.6.0
- * and 3.6.1 (ZOOKEEPER-3829, fixed in 3.5.9, 3.6.2 and 3.7.0).
- */
-export function hasRollingChangeBug(version: string): boolean {
-  const match = /^3\.([56])\.(\d+)/.exec(version);
-  if (!match) return false;
-  return match[1] === '5' ? Number(match[2]) <= 8 : Number(match[2]) <= 1;
-}
-
-/**
- * Whether a leader that never serves can cost acknowledged writes: 3.5.10, 3.6.3 to 3.8.4, 3.9.0 and 3.9.1 (M.8 in
- * docs/internals/joining-rules.md). A version such as `3.8` can be one of them.
- */
-export function hasFalseStartBug(version: string): boolean {
-  return /^3\.(?:[5-9](?![.\d])|5\.10|6\.[34]|7\.\d|8\.[0-4]|9\.[01])(?!\d)/.test(version);
-}
-
-/**
- * Whether a server resolves the name of a peer again after its start. 3.4.6 and earlier, and 3.5.0, never do
- * (ZOOKEEPER-1506). 3.5.1 to 3.5.3 do for an election, but not to reach the leader (`Learner.findLeader`).
- */
-export function resolvesNamesAgain(version: string): boolean {
-  return !/^3\.(?:4\.[0-6]|5\.[0-3])(?!\d)/.test(version);
 }

@@ -108,7 +108,7 @@ function hasDamage({ source, disks }: Recovery): boolean {
 
 /**
  * Version 1 has added restarts too, but only before a change by restarts, for a `--gone` member of ZooKeeper 3.5.0 or up to
- * 3.4.6. That is a fact of the stored format, so it does not follow `resolvesNamesAgain`.
+ * 3.4.6. That is a fact of the stored format, so it does not follow the table of releases.
  */
 function hasRepairStage({ zookeeper, gone, stages }: Content): boolean {
   const { before, change, after } = partsOf(stages);

@@ -5,7 +5,8 @@ import { parseBlock } from '../model/address-sets/address-block.js';
 import { itemPlace } from '../model/address-sets/address-list.js';
 import { type Change, resolveChange, type Goal } from '../model/change.js';
 import { addressesIn, describeEnsemble, type Ensemble, sameEnsemble } from '../model/ensemble.js';
-import { familyOf, hasRollingChangeBug } from '../model/family.js';
+import { familyOf } from '../model/family.js';
+import { needsRemedy } from '../model/releases.js';
 import { allOf } from '../model/fault.js';
 import { invariant } from '../model/invariant.js';
 import {
@@ -158,7 +159,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
       return [noOrderFinding({ platform: request.platform, from: current, to: target }, events)];
     }
     if (found !== null) return [unscheduledFinding(request, found)];
-    return hasRollingChangeBug(request.zookeeper)
+    return needsRemedy([request.zookeeper], 'full-stop-for-list')
       ? [rollingChangeFinding(request)]
       : unreachableFindings(unreachable);
   })();
@@ -239,7 +240,7 @@ function settingOf(request: PlanRequest): StageOptions {
   const { idPolicy: policy, consents, faults = usualFaults } = request;
   const { replicated, capabilities } = traitsOf(request.platform);
   const acceptsSeeds = capabilities.seeds && seedObstacle(request) === null;
-  const changesOneByOne = !hasRollingChangeBug(request.zookeeper);
+  const changesOneByOne = !needsRemedy([request.zookeeper], 'full-stop-for-list');
   return {
     quorumKerberos: request.quorumKerberos === true,
     policy,

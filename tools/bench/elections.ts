@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { hostDirectory } from '../../src/lab/processes/lab-files.js';
 import { type Lab, waitServing } from '../../src/lab/processes/lab.js';
 import { type Address, addressesIn, type Ensemble, ensembleOf } from '../../src/model/ensemble.js';
-import { familyOf, hasRollingChangeBug } from '../../src/model/family.js';
+import { familyOf } from '../../src/model/family.js';
+import { needsRemedy } from '../../src/model/releases.js';
 import { invariant } from '../../src/model/invariant.js';
 import { markdownTable } from '../../src/output/text/document-markdown.js';
 import { zookeeperPlatform } from '../../src/platforms/zookeeper/platform.js';
@@ -68,7 +69,7 @@ const warmMs = 1500;
 /** Prints the medians of each way that the version has. Each election has new servers. */
 export async function compareElections(options: BenchOptions): Promise<void> {
   const { distribution, version, tickMs, only, rounds } = options;
-  const canReconfigure = familyOf(version) === '3.5.4' && !hasRollingChangeBug(version);
+  const canReconfigure = familyOf(version) === '3.5.4' && !needsRemedy([version], 'full-stop-for-list');
   const results = ways
     .filter(({ scenario }) => `elections: ${scenario.name}`.includes(only))
     .filter(({ scenario }) => canReconfigure || scenario.reconfig !== true)

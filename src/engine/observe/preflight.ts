@@ -9,7 +9,8 @@ import {
   idOf,
   sameEnsemble,
 } from '../../model/ensemble.js';
-import { familyOf, hasRollingChangeBug, type ZooKeeperFamily } from '../../model/family.js';
+import { familyOf, type ZooKeeperFamily } from '../../model/family.js';
+import { hazardIn } from '../../model/releases.js';
 import { acceptsConnections } from '../../model/member-condition.js';
 import { serverReports } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
@@ -232,7 +233,7 @@ function unfitVersion({ plan, stage, family }: PlanStart, snapshot: ClusterSnaps
       [`make the plan again with --zookeeper ${foreign}`],
     );
   }
-  const faulty = changesRunningList(plan) ? versions.find(hasRollingChangeBug) : undefined;
+  const faulty = changesRunningList(plan) ? hazardIn(versions, 'full-stop-for-list')?.release : undefined;
   if (faulty === undefined) return null;
   return notAsPlanned(
     `the servers run ZooKeeper ${faulty}, which can elect a leader that can't commit (ZOOKEEPER-3829)`,

@@ -7,7 +7,8 @@ import type { KnownObserver } from '../../engine/contract/observer.js';
 import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
 import { compareVersions } from '../../model/change/upgrade.js';
 import { type Address, addressesIn, type Ensemble, idOf, noObservers } from '../../model/ensemble.js';
-import { familyOf, resolvesNamesAgain } from '../../model/family.js';
+import { familyOf } from '../../model/family.js';
+import { needsRemedy } from '../../model/releases.js';
 import { formatList } from '../../model/wording.js';
 import { withDuration } from '../../output/plan/timetable.js';
 import { silenceWords } from '../../output/status/silence.js';
@@ -255,7 +256,7 @@ export function planRequested(
   const { stageFindings, shortcuts } = { ...assumedDependent(request), ...live };
   const rebuilt = addresses(request.rebuild, kind, '--rebuild');
   // Where members never resolve a name again, an empty host can be a new machine that they would not find.
-  const renewed = resolvesNamesAgain(zookeeper)
+  const renewed = !needsRemedy([zookeeper], 'restart-for-address')
     ? []
     : (live.empty ?? []).filter((host) => rebuilt.includes(host) && !isIpAddress(host));
   // A run never waits for an observer that does not serve, so the plan needs no word of it.

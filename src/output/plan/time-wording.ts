@@ -1,6 +1,6 @@
 // Words for the times without writes and without a leading Mesos master, and for the soak, the same in every view of a plan.
 
-import { hasFalseStartBug } from '../../model/family.js';
+import { needsRemedy } from '../../model/releases.js';
 import { countWords, secondsWords } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -24,7 +24,7 @@ export function failedElectionSentences({ expected, syncTimeMs, zookeeper }: Pla
   if (expected.elections === 0) return [];
   const limit = 'initLimit × tickTime';
   const time = syncTimeMs === undefined ? limit : `${gapTime(syncTimeMs)} (${limit})`;
-  const loss = hasFalseStartBug(zookeeper)
+  const loss = needsRemedy([zookeeper], 'hold')
     ? ` ZooKeeper ${zookeeper} can then lose the last writes (ZOOKEEPER-4685), which the proof does not cover.`
     : '';
   return [`Rarely, an elected leader gets no quorum, and writes pause for another ${time}.${loss}`];

@@ -3,7 +3,8 @@
 import { isIpAddress } from '../../model/address.js';
 import { missingFrom } from '../../model/change.js';
 import { idOf } from '../../model/ensemble.js';
-import { familyOf, resolvesNamesAgain } from '../../model/family.js';
+import { familyOf } from '../../model/family.js';
+import { needsRemedy } from '../../model/releases.js';
 import { countWords, formatList, secondsWords } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
@@ -81,7 +82,7 @@ function memberObstacle(
 }
 
 function staleCause(zookeeper: string, stale: readonly string[]): string {
-  return resolvesNamesAgain(zookeeper)
+  return !needsRemedy([zookeeper], 'restart-for-address')
     ? `Java on ${formatList(stale)} keeps the address of a name (names-cached)`
     : `ZooKeeper ${zookeeper} resolves a name only at its start (ZOOKEEPER-1506)`;
 }
@@ -133,7 +134,9 @@ export function avoidableElectionFindings(
   if (!traitsOf(platform).capabilities.moves || !isAvoidable || !isUsual || first === undefined) return [];
   const [old = '', added = ''] = [...missingFrom(first.ensemble, first.from), ...first.fresh];
   const ways = [
-    ...(resolvesNamesAgain(zookeeper) || isIpAddress(old) ? [`with --move ${old}=${added}`] : []),
+    ...(!needsRemedy([zookeeper], 'restart-for-address') || isIpAddress(old)
+      ? [`with --move ${old}=${added}`]
+      : []),
     ...(familyOf(zookeeper) === '3.5.4' ? ['after --restart --set reconfigEnabled=true'] : []),
   ];
   if (ways.length === 0) return [];

@@ -14,7 +14,8 @@ import {
   type Ensemble,
   type Member,
 } from '../../model/ensemble.js';
-import { familyOf, hasRollingChangeBug } from '../../model/family.js';
+import { familyOf } from '../../model/family.js';
+import { needsRemedy } from '../../model/releases.js';
 import type { Fault } from '../../model/fault.js';
 import { maxSpares, sizeAllowed } from '../route/search-space.js';
 import type { PlanRequest } from '../request.js';
@@ -135,7 +136,7 @@ export function* blockers(request: PlanRequest, { target, observers }: Goal): It
     (reconfigure === true && !sameEnsemble(current, target)) ||
     // Members must restart to accept an observer.
     (quorumKerberos === true && missingFrom(present, observers).length > 0);
-  if (changesLists && hasRollingChangeBug(zookeeper))
+  if (changesLists && needsRemedy([zookeeper], 'full-stop-for-list'))
     yield rollingChangeFinding(request, reconfigure === true);
   // In a half-done change, new members have votes too. The schedule finds out whether these suffice.
   if (missing > 0 && request.halfDone === undefined)

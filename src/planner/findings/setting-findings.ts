@@ -13,7 +13,7 @@ import { upgradeRounds } from '../route/restart-stages.js';
 import { securityRoutes } from '../route/setting-rounds.js';
 import { factsOf } from '../work/rolling.js';
 import { enablesReconfiguration } from '../../model/change/setting.js';
-import { hasRollingChangeBug } from '../../model/family.js';
+import { needsRemedy } from '../../model/releases.js';
 
 /** Lines without effect, wrong values, and changes of TLS or SASL that this request can't make. */
 export function* settingObstacles(request: PlanRequest, change: RestartRequest): Iterable<Fault> {
@@ -63,7 +63,7 @@ function* reconfigurationObstacles(request: PlanRequest, change: RestartRequest)
   const without = [...leftOut(request, change), ...gone];
   if (current.length < 2)
     yield { ...about, message: "A single server can't be reconfigured.", remedy: 'Add members first.' };
-  else if (change.upgradeTo !== undefined || hasRollingChangeBug(zookeeper))
+  else if (change.upgradeTo !== undefined || needsRemedy([zookeeper], 'full-stop-for-list'))
     yield {
       ...about,
       message:

@@ -1,7 +1,7 @@
 // What the operator must know about an upgrade: what prevents it, what it changes, and how far it can go
 // back.
 
-import { badRelease } from '../../model/change/bad-releases.js';
+import { hazardIn, hazardWords, nextUsableRelease } from '../../model/releases.js';
 import { changesToAdapt, defaultsChangedBy, trustsEmptyKey } from '../../model/change/release-notes.js';
 import { endsWayBack, lastKnownBefore } from '../../model/change/upgrade.js';
 import type { Fault } from '../../model/fault.js';
@@ -53,9 +53,9 @@ export function* upgradeFindings(stages: readonly Stage[]): Iterable<Finding> {
   if (wayBack === null) return;
   const rounds = upgradesIn(stages);
   for (const { to } of rounds.map(({ versions }) => versions)) {
-    const bad = badRelease(to);
+    const bad = hazardIn([to], 'avoid');
     if (bad === undefined) continue;
-    const message = `ZooKeeper ${to} ${bad.fault}. Choose ${bad.instead}.`;
+    const message = `${hazardWords(bad)}. Choose ${nextUsableRelease(to)} or later.`;
     yield {
       rule: 'bad-release',
       severity: 'warning',

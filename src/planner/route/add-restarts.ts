@@ -3,7 +3,7 @@
 
 import { isIpAddress } from '../../model/address.js';
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
-import { resolvesNamesAgain } from '../../model/family.js';
+import { needsRemedy } from '../../model/releases.js';
 import { formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
 import type { PlanRequest } from '../request.js';
@@ -19,7 +19,7 @@ function renewedNames(
   members: readonly Address[],
   stages: Installs,
 ): readonly Address[] {
-  if (resolvesNamesAgain(zookeeper) && cachingNames.length === 0) return [];
+  if (!needsRemedy([zookeeper], 'restart-for-address') && cachingNames.length === 0) return [];
   return members.filter(
     (member) => !isIpAddress(member) && stages.some(({ fresh }) => fresh.includes(member)),
   );
@@ -38,7 +38,7 @@ function withOldAddresses(
     (address) =>
       !gone.includes(address) &&
       !renewed.includes(address) &&
-      (!resolvesNamesAgain(zookeeper) || cachingNames.includes(address)),
+      (needsRemedy([zookeeper], 'restart-for-address') || cachingNames.includes(address)),
   );
 }
 
@@ -92,7 +92,7 @@ export function addedRestartFindings(request: PlanRequest, stages: readonly Stag
     message: `${address} serves, but can't take part in an election before its next start. So it restarts first.`,
     remedy: '`succession status` shows the evidence.',
   }));
-  const [cause, others] = resolvesNamesAgain(zookeeper)
+  const [cause, others] = !needsRemedy([zookeeper], 'restart-for-address')
     ? [`Java on ${formatList(cachingNames)} keeps the address of a name (names-cached)`, 'these']
     : [`ZooKeeper ${zookeeper} resolves a name only at its start (ZOOKEEPER-1506)`, 'the other'];
   const messageFor = (name: Address): string => {

@@ -3,7 +3,7 @@
 import { missingFrom } from '../../model/change.js';
 import { unusedIds } from '../../model/change/unused-ids.js';
 import { type Address, type Ensemble, idOf, type Member } from '../../model/ensemble.js';
-import { hasRollingChangeBug } from '../../model/family.js';
+import { needsRemedy } from '../../model/releases.js';
 import { countWords, formatList } from '../../model/wording.js';
 import type { Finding, Stage } from '../plan.js';
 import type { PlanRequest } from '../request.js';
@@ -28,7 +28,8 @@ export function withAdmission(
 ): readonly Transition[] {
   const isLeaving = (address: Address): boolean =>
     route.some(({ to, fresh }) => idOf(to, address) === undefined || fresh.includes(address));
-  if (quorumKerberos !== true || hasRollingChangeBug(zookeeper) || down.some(isLeaving)) return route;
+  if (quorumKerberos !== true || needsRemedy([zookeeper], 'full-stop-for-list') || down.some(isLeaving))
+    return route;
   const known = [...current, ...observers];
   const hosts = [...new Set(route.flatMap(({ to }) => missingFrom(known, to)))];
   const members = [known, ...route.map(({ to }) => to)].flat();

@@ -47,7 +47,7 @@ export interface StageOptions extends GateBasis {
   readonly acceptsSeeds: boolean;
   /**
    * Whether servers can get a new list one after the other. Otherwise all of them must stop
-   * (`hasRollingChangeBug`).
+   * (ZOOKEEPER-3829).
    */
   readonly changesOneByOne: boolean;
   /** Whether its clients have connection strings of their own, which a run can't change. */

@@ -3,7 +3,7 @@
 import { missingFrom } from '../../model/change.js';
 import { compact } from '../../model/compact.js';
 import type { Ensemble } from '../../model/ensemble.js';
-import { hasRollingChangeBug } from '../../model/family.js';
+import { needsRemedy } from '../../model/releases.js';
 import { formatList } from '../../model/wording.js';
 import type { Finding, Stage, HalfDoneServer } from '../plan.js';
 import type { PlanRequest } from '../request.js';
@@ -41,7 +41,7 @@ export function resizeObstacles(request: PlanRequest): readonly Finding[] {
       'The servers run with reconfigEnabled=true, so a new pod takes the server list of the others.',
     quorumKerberos === true &&
       'With Kerberos between the servers, the members refuse a pod that is not on their list.',
-    hasRollingChangeBug(zookeeper) &&
+    needsRemedy([zookeeper], 'full-stop-for-list') &&
       `ZooKeeper ${zookeeper} can elect a leader that can't commit while the list changes (ZOOKEEPER-3829).`,
   ]);
   if (change.kind !== 'replicas' || reason === undefined) return [];

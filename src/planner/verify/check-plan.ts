@@ -16,7 +16,8 @@ import {
 import { parseAddress } from '../../model/address.js';
 import { parseStoredSetting } from '../../model/change/setting.js';
 import { upgradeSteps } from '../../model/change/upgrade.js';
-import { familyOf, hasRollingChangeBug } from '../../model/family.js';
+import { familyOf } from '../../model/family.js';
+import { needsRemedy } from '../../model/releases.js';
 import { missingFrom } from '../../model/change.js';
 import type { StepKind } from '../../model/stage.js';
 import { formatList } from '../../model/wording.js';
@@ -96,7 +97,7 @@ function* forbiddenTexts({ from, to, observers, stages }: Plan): Iterable<string
 function* unsupportedParts(plan: Plan): Iterable<string> {
   const { zookeeper, proof, consents } = plan;
   if (familyOf(zookeeper) === undefined) yield `The joining rules of ZooKeeper ${zookeeper} are not known.`;
-  if (changesRunningList(plan) && hasRollingChangeBug(zookeeper))
+  if (changesRunningList(plan) && needsRemedy([zookeeper], 'full-stop-for-list'))
     yield `ZooKeeper ${zookeeper} can elect a leader that cannot commit (ZOOKEEPER-3829).`;
   if (proof.faults > maxFaults)
     yield `A proof can have at most ${maxFaults} faults, and this one has ${proof.faults}.`;

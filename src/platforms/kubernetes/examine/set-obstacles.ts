@@ -3,7 +3,7 @@
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { Resize } from '../../../model/change/replicas.js';
 import { addressesIn } from '../../../model/ensemble.js';
-import { resolvesNamesAgain } from '../../../model/family.js';
+import { needsRemedy } from '../../../model/releases.js';
 import { formatList } from '../../../model/wording.js';
 import { shortCacheSeconds } from '../../../servers/member/dns-cache.js';
 import type { PodContainer } from '../api/objects.js';
@@ -115,7 +115,7 @@ export function mountOf(
 const endlessCache: SetRule = ({ found: { servers } }) => {
   if (servers === null) return null;
   const { version, cacheSeconds } = servers;
-  if (version !== '' && !resolvesNamesAgain(version))
+  if (version !== '' && needsRemedy([version], 'restart-for-address'))
     return memberFinding(
       'unsupported-setting',
       null,

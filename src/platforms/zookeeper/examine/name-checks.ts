@@ -5,7 +5,7 @@
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { isIpAddress } from '../../../model/address.js';
-import { resolvesNamesAgain } from '../../../model/family.js';
+import { needsRemedy } from '../../../model/releases.js';
 import { formatList } from '../../../model/wording.js';
 import { restartRemedy } from '../../../servers/member/read-server.js';
 import { cacheSecondsOf, shortCacheSeconds } from '../../../servers/member/dns-cache.js';
@@ -18,7 +18,7 @@ export function nameCacheFindings(members: readonly PlainMember[]): readonly Mem
       (other) =>
         other !== member && peers.some((line) => line.address === other.address && !isIpAddress(line.host)),
     );
-    const isOldRelease = service.version !== null && !resolvesNamesAgain(service.version);
+    const isOldRelease = service.version !== null && needsRemedy([service.version], 'restart-for-address');
     const keptSeconds = isOldRelease ? Infinity : cacheSecondsOf(host.options, cache.cacheSetting);
     if (named.length === 0 || keptSeconds <= shortCacheSeconds || service.mode === null) return [];
     const keeps = `it keeps the address of a name for ${keptSeconds === Infinity ? 'ever' : `${keptSeconds} s`}`;

@@ -5,7 +5,7 @@ import { hostFault, type HostProblem, ofNewMember } from '../../../engine/contra
 import { isIpAddress, isLoopback } from '../../../model/address.js';
 import type { Replacement } from '../../../model/address-sets/address-list.js';
 import type { Address } from '../../../model/ensemble.js';
-import { resolvesNamesAgain } from '../../../model/family.js';
+import { needsRemedy } from '../../../model/releases.js';
 import { formatList } from '../../../model/wording.js';
 import type { MoveMachine, Move } from '../../../planner/work/move.js';
 import type { Machines } from '../../../remote/transport.js';
@@ -169,7 +169,7 @@ async function fixedAddressOf(
 
 function keptAddress({ hosts, caches }: Survey, member: Address): Pick<Move, 'cacheMs' | 'stale'> {
   const others = isIpAddress(member) ? [] : [...caches].filter(([address]) => address !== member);
-  const resolvesAgain = resolvesNamesAgain(hosts.cluster.zookeeper.version);
+  const resolvesAgain = !needsRemedy([hosts.cluster.zookeeper.version], 'restart-for-address');
   const isStale = (seconds: number): boolean => !resolvesAgain || seconds > shortCacheSeconds;
   return {
     cacheMs: 1000 * Math.max(0, ...others.flatMap(([, seconds]) => (isStale(seconds) ? [] : [seconds]))),

@@ -4,7 +4,7 @@
 import type { RunTasks, Task } from '../../../engine/contract/task.js';
 import { isIpAddress } from '../../../model/address.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
-import { resolvesNamesAgain } from '../../../model/family.js';
+import { needsRemedy } from '../../../model/releases.js';
 import { formatList } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';
 import type { Transport } from '../../../remote/transport.js';
@@ -45,7 +45,7 @@ export function nameCacheTasks(cluster: Cluster, transport: Transport, plan: Pla
     },
   };
   // The members of a release that never resolves a name again have restarted instead.
-  const tasks = renewed.length > 0 && resolvesNamesAgain(plan.zookeeper) ? [task] : [];
+  const tasks = renewed.length > 0 && !needsRemedy([plan.zookeeper], 'restart-for-address') ? [task] : [];
   return { beforeRun: () => [], beforeStage: () => [], afterStage: () => [], afterRun: () => tasks };
 }
 

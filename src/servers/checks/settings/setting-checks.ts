@@ -2,7 +2,7 @@
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { spell } from '../../../engine/contract/next-command.js';
-import { badRelease } from '../../../model/change/bad-releases.js';
+import { hazardIn, hazardWords, nextUsableRelease } from '../../../model/releases.js';
 import { shownSetting } from '../../../model/secrets.js';
 import { knownSetting, knownSettings } from '../../../model/settings/known-settings.js';
 import { bytesWords } from '../../../model/wording.js';
@@ -124,12 +124,12 @@ function oracle(member: ConfiguredMember): readonly MemberFinding[] {
 
 function release(member: ConfiguredMember): readonly MemberFinding[] {
   const { version } = member.service;
-  const bad = badRelease(version ?? '');
+  const bad = hazardIn([version ?? ''], 'avoid');
   if (bad === undefined) return [];
   return [
-    foundOn(member, 'bad-release', `ZooKeeper ${version} ${bad.fault}`, {
+    foundOn(member, 'bad-release', hazardWords(bad), {
       kind: 'upgrade',
-      version: bad.instead,
+      version: `${nextUsableRelease(bad.release)} or later`,
     }),
   ];
 }

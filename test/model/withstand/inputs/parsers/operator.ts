@@ -12,7 +12,8 @@ import {
 } from '../../../../../src/model/address-sets/address-list.js';
 import { parseSetting } from '../../../../../src/model/change/setting.js';
 import { parseRelease } from '../../../../../src/model/change/upgrade.js';
-import { familyOf, hasRollingChangeBug } from '../../../../../src/model/family.js';
+import { familyOf } from '../../../../../src/model/family.js';
+import { needsRemedy } from '../../../../../src/model/releases.js';
 import { postedDecisionSchema } from '../../../../../src/output/dashboard/page-app.js';
 import { planSchema } from '../../../../../src/planner/plan.js';
 import { checkPlan } from '../../../../../src/planner/verify/check-plan.js';
@@ -139,7 +140,8 @@ export const operatorParsers: readonly Parser[] = [
     files: ['model/change/upgrade', 'model/family', 'platforms/dcos/versions'],
     seeds: ['3.9.x', '3.5.10'],
     parse: (text) => {
-      for (const read of [familyOf, hasRollingChangeBug, dcosVersion]) read(text);
+      for (const read of [familyOf, dcosVersion]) read(text);
+      needsRemedy([text], 'full-stop');
       return parseRelease(text, 'place');
     },
   },
