@@ -124,6 +124,7 @@ export async function recordRecoveries(release: Release): Promise<void> {
       await expectStatus(place, 0, 'lab', 'kill', '10.0.0.3');
       await writeNodes(cluster, '10.0.0.2', '/late');
       await expectStatus(place, 0, 'lab', 'kill', '10.0.0.1');
+      await awaitLostQuorum(cluster, '10.0.0.2');
       const loss = ['--gone', '10.0.0.1', '--replace', '10.0.0.1=10.0.0.4'];
       await killAt(place, moment, 'recover', '--cluster', cluster, ...loss, '--confirm', 'lab');
       await storeRun(place, name, labFiles(place));
@@ -214,6 +215,13 @@ async function writeNodes(clusterFile: string, address: string, parent: string):
       await sleep(500);
     }
   }
+}
+
+/** A leader calls itself so for up to a tick after its last follower has ended. */
+async function awaitLostQuorum(clusterFile: string, address: string): Promise<void> {
+  const opensSession = () =>
+    withConnection(labServer(clusterFile, address), () => Promise.resolve(true)).catch(() => false);
+  while (await opensSession()) await sleep(100);
 }
 
 const labClusterSchema = z.object({ hosts: z.array(z.object({ address: z.string(), standIn: z.string() })) });

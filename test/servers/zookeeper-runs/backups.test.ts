@@ -192,6 +192,14 @@ test.each([
       ['kept-disk', ['early', 'lost']],
     ],
   ],
+  [
+    '7922184a',
+    [
+      ['backup', ['early']],
+      ['kept-disk', ['early', 'late']],
+      ['kept-disk', ['early', 'lost']],
+    ],
+  ],
 ] as const)('the copies that %s has left are listed, restored and deleted', async (release, expected) => {
   const lab = await labWithCopies();
   await lab.write('zk1', '/present', 1);
