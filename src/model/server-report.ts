@@ -32,6 +32,8 @@ export const serverReportSchema = z.object({
     .array(z.object({ id: z.int(), address: z.string() }).readonly())
     .readonly()
     .nullable(),
+  /** The release of ZooKeeper. Absent in the journals of 0.5.0 and earlier. */
+  version: z.string().nullable().optional(),
   /** The answer in one line, for people. */
   evidence: z.string(),
 });
@@ -96,6 +98,7 @@ export function serverReports(services: ReadonlyMap<Address, ServerReport>): rea
       serverId,
       syncedFollowers,
       ensemble,
+      version,
       evidence,
     }) => ({
       address,
@@ -107,6 +110,7 @@ export function serverReports(services: ReadonlyMap<Address, ServerReport>): rea
       serverId,
       syncedFollowers,
       ensemble,
+      ...(typeof version === 'string' && { version }),
       evidence,
     }),
   );

@@ -29,7 +29,7 @@ test('replaces edited values by derived ones, and names each difference', () => 
   expect(derived.plan).toEqual({ ...plan, findings: derived.plan.findings });
   expect(derived.plan.findings.map((finding) => finding.rule)).toContain('full-stop');
   expect(derived.differences).toContainEqual(
-    expect.stringMatching(/^step 1\.2: failureTolerance .*-1, .*0$/),
+    expect.stringMatching(/^step 1\.3: failureTolerance .*-1, .*0$/),
   );
   expect(derived.differences).toContainEqual(
     expect.stringMatching(`^expected: unavailableMs is ${plan.expected.unavailableMs}, .*3600000$`),

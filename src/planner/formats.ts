@@ -19,7 +19,10 @@ import {
 type VersionIn<Schema> = Schema extends `succession.plan/${infer Version extends number}` ? Version : never;
 type FormatVersion = VersionIn<Plan['schema']>;
 
-type Content = Pick<Plan, 'platform' | 'zookeeper' | 'gone' | 'halfDone' | 'stages' | 'restore'>;
+type Content = Pick<
+  Plan,
+  'platform' | 'zookeeper' | 'otherReleases' | 'gone' | 'halfDone' | 'stages' | 'restore'
+>;
 
 interface Feature {
   readonly version: FormatVersion;
@@ -80,6 +83,13 @@ const features: readonly Feature[] = [
   },
   // An earlier release would finish it without a write.
   { version: 10, name: '`restore`', isIn: ({ restore }) => restore !== undefined },
+  // An earlier release would stop all servers before the first restart, and take no notice of the other releases.
+  {
+    version: 11,
+    name: '`fullStopFor`',
+    isIn: ({ stages }) => stages.some(({ fullStopFor }) => fullStopFor !== undefined),
+  },
+  { version: 11, name: '`otherReleases`', isIn: ({ otherReleases }) => otherReleases !== undefined },
 ];
 
 /** The plan in the oldest version that has all its features. */

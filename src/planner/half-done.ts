@@ -14,6 +14,7 @@ import { buildStages, type BuiltStages, type StageOptions } from './route/build-
 import { membershipChange } from './route/transition.js';
 import { provedSchedule } from './schedule/proved-schedule.js';
 import { gateOfOrder } from './shortcuts.js';
+import { releaseRules } from './stage-releases.js';
 import type { StageState } from './stage-state.js';
 import { hasPods } from './work/stage-work.js';
 
@@ -41,6 +42,7 @@ export function halfDoneStages(
         leader,
         fullStop,
         seeds,
+        ...releaseRules(transition.work, setting.releases),
         ...gateOfOrder(setting, from, to),
         servers: [],
       },

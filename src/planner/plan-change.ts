@@ -60,6 +60,7 @@ import { addedRestartFindings, withAddedRestarts } from './route/add-restarts.js
 import { moveStages } from './route/move-stages.js';
 import { avoidableElectionFindings, moveFindings, moveObstacles } from './findings/move-findings.js';
 import { withSchema } from './formats.js';
+import { requestedReleases } from './stage-releases.js';
 import { hasOwnClients } from './known-members.js';
 import { refusalOfChange } from './refused-work.js';
 
@@ -159,7 +160,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
       return [noOrderFinding({ platform: request.platform, from: current, to: target }, events)];
     }
     if (found !== null) return [unscheduledFinding(request, found)];
-    return needsRemedy([request.zookeeper], 'full-stop-for-list')
+    return needsRemedy(requestedReleases(request), 'full-stop-for-list')
       ? [rollingChangeFinding(request)]
       : unreachableFindings(unreachable);
   })();
@@ -240,11 +241,13 @@ function settingOf(request: PlanRequest): StageOptions {
   const { idPolicy: policy, consents, faults = usualFaults } = request;
   const { replicated, capabilities } = traitsOf(request.platform);
   const acceptsSeeds = capabilities.seeds && seedObstacle(request) === null;
-  const changesOneByOne = !needsRemedy([request.zookeeper], 'full-stop-for-list');
+  const releases = requestedReleases(request);
+  const changesOneByOne = !needsRemedy(releases, 'full-stop-for-list');
   return {
     quorumKerberos: request.quorumKerberos === true,
     policy,
     family,
+    releases,
     leader,
     down,
     gone,
@@ -360,6 +363,7 @@ function planOf(
     platform: request.platform,
     idPolicy: request.idPolicy,
     zookeeper: request.zookeeper,
+    ...(setting.releases.length > 1 && { otherReleases: setting.releases.slice(1) }),
     ...(request.serviceGate === undefined ? {} : { serviceGate: request.serviceGate }),
     ...(request.shortcuts === undefined ? {} : { shortcuts: usedShortcuts(setting, stages, setting.family) }),
     consents: request.consents,

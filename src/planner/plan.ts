@@ -112,6 +112,11 @@ export const stageSchema = z.object({
   fresh: addresses,
   /** Whether all servers stop before the first one starts with the new list. */
   fullStop: z.boolean(),
+  /**
+   * With `fullStop`: the release of ZooKeeper that needs it, because the stage ends a leader. It needs no consent. Such
+   * a plan has the version 11.
+   */
+  fullStopFor: z.string().optional(),
   /** Why this stage comes now, and which stages must wait for it. */
   reason: z.string(),
   steps: z.array(stepSchema).readonly(),
@@ -286,6 +291,7 @@ export const planSchema = z.object({
     'succession.plan/8',
     'succession.plan/9',
     'succession.plan/10',
+    'succession.plan/11',
   ]),
   createdBy: z.string(),
   /** The name in the cluster file. Null for a plan without one. */
@@ -299,6 +305,8 @@ export const planSchema = z.object({
   idPolicy: z.enum(['sorted', 'explicit']),
   /** The ZooKeeper version whose joining rules apply. */
   zookeeper: z.string(),
+  /** Further releases that the servers run. Such a plan has the version 11. Absent: none. */
+  otherReleases: z.array(z.string()).readonly().optional(),
   /** `ServiceGate`, by the version of DC/OS. Absent: a plain ensemble, or the version is not known. */
   serviceGate: serviceGateSchema.optional(),
   /**

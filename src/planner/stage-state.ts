@@ -1,16 +1,23 @@
 // The state of a stage at one moment. The scheduler searches it, and the engine observes it.
 
 import { type Address, idOf, type Member, noObservers } from '../model/ensemble.js';
-import { familyOf } from '../model/family.js';
 import type { ObservedState } from '../proof/zookeeper/script.js';
-import { isGone, type StageEnsembles, topologyOf } from '../proof/zookeeper/topology.js';
+import { type ByList, isGone, type StageEnsembles, topologyOf } from '../proof/zookeeper/topology.js';
 import type { Plan, ServiceGate, Stage } from './plan.js';
-import { factsOf } from './work/rolling.js';
+import { plannedReleases, type ReleaseRules, releaseRules } from './stage-releases.js';
 import { emptyHostsOf, type StageWork, workOf, workOn } from './work/stage-work.js';
 
 /** A stage and its present state. Servers are all addresses of `from` and `to`. */
 export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving'> {
+  /** Whether all servers stop in any case. See `isRequestedFullStop`. */
   readonly fullStop: boolean;
+  /**
+   * Whether a server must stop when its leader ends, before its step in the stage and after it. The order is then a full
+   * stop if a leader must end. Absent: no.
+   */
+  readonly mustNotOutlive?: ByList<boolean>;
+  /** With `mustNotOutlive`, and while no leader can serve: the servers that have run since the last one did. Absent: not known. */
+  readonly stale?: readonly Address[];
   /**
    * The serving members, if they were observed. Otherwise they are inferred from the leader. A server that
    * restarted by itself with the old list can run but be unable to join.
@@ -68,22 +75,27 @@ export function stateAtStart(stage: Omit<StageState, 'servers'>, down: readonly 
 /** What changes the rules of a stage. */
 export type StageRules = Pick<
   StageEnsembles,
-  'admitted' | 'addsObservers' | 'restarts' | 'nextFamily' | 'move' | 'byTemplate'
+  'admitted' | 'addsObservers' | 'restarts' | 'move' | 'byTemplate'
 > &
-  Partial<Pick<StageEnsembles, 'family'>>;
+  ReleaseRules;
 
 /** The rules of a stage of this plan, besides its ensembles. */
 export function rulesOf(
-  {
-    platform,
-    quorumKerberos,
-    observers = noObservers,
-    stages,
-  }: Pick<Plan, 'platform' | 'quorumKerberos' | 'observers' | 'stages'>,
+  plan: Pick<Plan, 'platform' | 'quorumKerberos' | 'observers' | 'stages' | 'zookeeper' | 'otherReleases'>,
   stage: Stage,
 ): StageRules {
+  const { platform, quorumKerberos, observers = noObservers, stages } = plan;
+  const work = workOn(platform, stage);
   const accepted = quorumKerberos === true ? acceptedHosts(observers.from, stages.map(workOf)) : 'all';
-  return rulesOfWork(workOn(platform, stage), stage.fresh, accepted);
+  return { ...rulesOfWork(work, stage.fresh, accepted), ...releaseRules(work, plannedReleases(plan)) };
+}
+
+/** Whether all servers stop, whoever leads. For a hazard of their release they stop only if a leader must end. */
+export function isRequestedFullStop({
+  fullStop,
+  fullStopFor,
+}: Pick<Stage, 'fullStop' | 'fullStopFor'>): boolean {
+  return fullStop && fullStopFor === undefined;
 }
 
 /**
@@ -114,11 +126,8 @@ export function rulesOfWork(
     case 'move':
       return { move: { member: work.move.member, host: work.move.to.host, phase: 'before' } };
     // A restart brings no new host, so Kerberos does not matter.
-    case 'rolling': {
-      const { versions } = factsOf(work.how);
-      const [family, nextFamily] = versions === null ? [] : [familyOf(versions.from), familyOf(versions.to)];
-      return { restarts: work.servers, ...(family && nextFamily && { family, nextFamily }) };
-    }
+    case 'rolling':
+      return { restarts: work.servers };
   }
 }
 

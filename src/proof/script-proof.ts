@@ -10,7 +10,8 @@ export interface ProofBounds extends FaultBounds {
   readonly maxStates?: number;
 }
 
-export type AnyRule = BrokenRule | LogRule;
+/** `stale-server` needs no exploration: see planner/verify/stale-refutation.ts. */
+export type AnyRule = BrokenRule | LogRule | 'stale-server';
 
 /** A store that the members replicate by a quorum. Each has its own proof. */
 export type Replicated = 'zookeeper' | 'mesos-log';

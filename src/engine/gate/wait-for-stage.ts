@@ -62,9 +62,9 @@ export function holdBefore(
  * on that. Nor does a stage with reconfiguration, where the prediction knows the list in force.
  */
 function couldElect(stageState: StageState): boolean {
-  const { servers, from, to, fullStop } = stageState;
+  const { servers, from, to, fullStop, mustNotOutlive } = stageState;
   const running = servers.filter((server) => server.running).length;
-  if (fullStop || isReconfigureState(stageState)) return false;
+  if (fullStop || mustNotOutlive !== undefined || isReconfigureState(stageState)) return false;
   return running >= Math.min(quorumOf(from.length), quorumOf(to.length));
 }
 

@@ -186,6 +186,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
       'succession.journal/8',
       'succession.journal/9',
       'succession.journal/10',
+      'succession.journal/11',
     ]),
     version: z.string(),
     run: z.string(),

@@ -226,6 +226,7 @@ const journalVersions = {
   'succession.plan/8': 'succession.journal/8',
   'succession.plan/9': 'succession.journal/9',
   'succession.plan/10': 'succession.journal/10',
+  'succession.plan/11': 'succession.journal/11',
 } as const;
 
 export function runStartedEvent(

@@ -22,8 +22,10 @@ export async function releaseStage(ports: ReleasePorts, state: RunState): Promis
   const held = stage.fresh.filter((_, index) => instances[index]?.hold === 'disk-unchanged');
   if (held.length === 0) return null;
   const reason = `undo stage ${stage.number}: release ${held.join(' and ')}, whose data are unchanged`;
+  const { from, ensemble, renumbered } = stage;
+  const lists = { from, ensemble, renumbered, fresh: [] };
   return stageOf(
-    { ...stage, number: stage.number + 1, kind: 'restart', fresh: [], fullStop: false, reason, steps: [] },
+    { number: stage.number + 1, kind: 'restart', ...lists, fullStop: false, reason, steps: [] },
     plainRestarts(held),
   );
 }

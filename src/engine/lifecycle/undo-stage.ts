@@ -4,7 +4,7 @@ import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { serverReports } from '../../model/server-report.js';
 import type { ObserverChange, Stage, StageKind } from '../../planner/plan.js';
-import { goneIn } from '../../planner/stage-state.js';
+import { goneIn, isRequestedFullStop } from '../../planner/stage-state.js';
 import { factsOf } from '../../planner/work/rolling.js';
 import {
   beginsReconfiguration,
@@ -175,7 +175,7 @@ function undoStage(state: RunState, scope: Scope): Stage | null {
     ensemble: stage.from,
     renumbered: stage.renumbered,
     fresh: work.kind === 'move' && hasNewMachineStarted(state, stage) ? [work.move.member] : [],
-    fullStop: stage.fullStop,
+    fullStop: isRequestedFullStop(stage),
     reason: `undo stage ${stage.number}: return to the last safe ensemble`,
     steps: [],
   };

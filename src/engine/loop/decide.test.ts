@@ -34,7 +34,14 @@ const moveLeader = stepOf('restart', { elections: 1 });
 /** A round whose gate has passed in epoch 7, with these remaining steps. */
 function proved(remaining: readonly PlannedStep[], more: object = {}): ProvedRound {
   const gate = { evidence: { epoch: 7, leader: host(3) }, services: new Map() };
-  const round = { kind: 'proved', gate, remaining, step: remaining[0] ?? null, isQuietTimeDue: false };
+  const round = {
+    kind: 'proved',
+    gate,
+    stageState,
+    remaining,
+    step: remaining[0] ?? null,
+    isQuietTimeDue: false,
+  };
   return { ...round, ...more } as unknown as ProvedRound;
 }
 
@@ -64,6 +71,9 @@ const usual: Situation = {
   writes: { unavailableMs: 0 },
   unavailableBudgetMs: 35_000,
 };
+
+const onOldRelease = { plan: { ...plan, zookeeper: '3.4.10' } };
+const outliving = { stageState: { ...stageState, mustNotOutlive: { from: true, to: true } } };
 
 const taken = { kind: 'take-step' };
 const refused = (code: string, message = '') => ({
@@ -235,6 +245,16 @@ test.each<[string, Partial<Situation>, object]>([
     'nobody is asked to approve a step that is refused',
     { state: stateWith({ approvalScope: 'steps' }), round: proved([outage]) },
     refused('no-schedule'),
+  ],
+  [
+    'a full stop that only the release needs is refused until the operator resumes',
+    { state: stateWith(onOldRelease), round: proved([stop, outage], outliving) },
+    refused('no-schedule', 'ZOOKEEPER-2845'),
+  ],
+  [
+    'a resumed run takes that full stop',
+    { state: stateWith({ ...onOldRelease, resumes: 1 }), round: proved([stop, outage], outliving) },
+    taken,
   ],
 ])('%s', (_, situation, decision) => {
   expect(decide({ ...usual, ...situation })).toMatchObject(decision);

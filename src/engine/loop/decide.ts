@@ -2,13 +2,16 @@
 
 import type { Address } from '../../model/ensemble.js';
 import { startOnlyWithData } from '../../model/empty-servers.js';
+import { type FoundHazard, hazardWords } from '../../model/releases.js';
 import type { Stage } from '../../planner/plan.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
+import { fullStopHazard } from '../../planner/stage-releases.js';
 import type { StageState } from '../../planner/stage-state.js';
-import { rollingWorkOf } from '../../planner/work/stage-work.js';
+import { rollingWorkOf, workOf } from '../../planner/work/stage-work.js';
 import type { Failure } from '../contract/failure.js';
 import { acceptsOutage, type RunState, stepsTakenIn, type StepState } from '../journal/run-state.js';
 import { downgradeStepObstacle } from '../observe/check-versions.js';
+import { releasesMet } from '../observe/release-rules.js';
 import { type Interruption, pausedBy, type RunEnd } from '../run/run.js';
 import { needsStepApproval } from '../tasks/wait-for-approval.js';
 import type { ProvedRound, Round } from './observe-and-prove.js';
@@ -81,7 +84,7 @@ function decideOnStep(situation: Situation, round: ProvedRound): Decision {
     // Without a leader, only a further step can bring the service back.
     (gate.evidence.leader === null ? null : spentBudget(situation)) ??
     endlessRepetition(state, stage, step) ??
-    unplannedOutage(state, stage, step, round.remaining) ??
+    unplannedOutage(state, stage, step, round) ??
     downgradeStepObstacle(state, stage, step, gate.services);
   if (failure !== null) return { kind: 'refuse-step', step, failure, leader: gate.evidence.leader };
   if (needsStepApproval(state, stage, step)) return { kind: 'await-approval', step };
@@ -155,12 +158,17 @@ function unplannedOutage(
   state: RunState,
   stage: Stage,
   step: PlannedStep,
-  remaining: readonly PlannedStep[],
+  { remaining, stageState, gate }: ProvedRound,
 ): Failure | null {
   const outage = (step.kind === 'stop' ? remaining : [step]).find(
     ({ failureTolerance }) => failureTolerance < 0,
   );
   if (outage === undefined || acceptsOutage(state, stage)) return null;
+  const hazard =
+    stageState.mustNotOutlive && fullStopHazard(workOf(stage), releasesMet(state, gate.services));
+  // Only a full stop leads on. The operator agrees to it by `resume`, and one that has begun must end.
+  if (hazard !== undefined)
+    return state.resumes > 0 || gate.evidence.leader === null ? null : unplannedFullStop(hazard);
   return {
     code: 'no-schedule',
     responsible: 'cluster',
@@ -172,6 +180,17 @@ function unplannedOutage(
       startOnlyWithData,
       'if all of them run and do not join, roll back: a rollback accepts an outage',
     ],
+  };
+}
+
+function unplannedFullStop(hazard: FoundHazard): Failure {
+  return {
+    code: 'no-schedule',
+    responsible: 'operator',
+    message: `the next steps end the leader, which needs a stop of all servers that the plan does not have: ${hazardWords(hazard)}`,
+    seen: [],
+    expected: 'a quorum that serves during every step',
+    next: ['resume to stop and start all servers once, or roll back'],
   };
 }
 

@@ -20,6 +20,7 @@ import { wrongVersion } from '../observe/check-versions.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
 import { untouchedDown } from '../observe/idle-members.js';
 import { observeStage } from '../observe/observe-stage.js';
+import { withReleaseRules } from '../observe/release-rules.js';
 import { isCopyOutdated } from '../observe/seed-state.js';
 import type { StateReading } from '../observe/stage-reading.js';
 import { type ProvedRest, statesAfter } from '../run/prove-rest.js';
@@ -173,7 +174,11 @@ async function proveAfterGate(
   reading: KnownState,
   gate: PassedGate,
 ): Promise<Round> {
-  const stageState = await withDependentLeader(run, observedState(reading.stageState, gate));
+  const observed = observedState(reading.stageState, gate);
+  const stageState = await withDependentLeader(
+    run,
+    withReleaseRules(run.log.state(), stage, observed, gate.services),
+  );
   const rest = await prove(run, stage, stageState);
   if (rest.kind === 'none') return { kind: 'no-schedule', stageState: reading.stageState };
   if (rest.kind === 'refuted') return { kind: 'unsafe', failure: rest.failure };

@@ -6,6 +6,7 @@
 import { type Address, addressesIn, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Stage, Step } from '../../planner/plan.js';
+import { isRequestedFullStop } from '../../planner/stage-state.js';
 import { stagesOfChange } from '../../planner/work/added-restarts.js';
 import {
   emptyHostsOf,
@@ -183,7 +184,7 @@ export function problemsOf(
 const takeNoConnection: readonly CheckCode[] = ['election-port-closed', 'no-handshake'];
 
 function restartsTogether(stage: Stage | undefined): boolean {
-  return stage?.kind === 'restart' && stage.fullStop;
+  return stage?.kind === 'restart' && isRequestedFullStop(stage);
 }
 
 function isAboutHistory({ code }: MemberFinding): boolean {

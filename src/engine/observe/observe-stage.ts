@@ -33,6 +33,7 @@ import { type ClusterSnapshot, takeSnapshot } from './cluster-snapshot.js';
 import { membersToFence, readWithIdleMembers, suspectsRecentServer } from './idle-members.js';
 import { asObserved } from './evidence.js';
 import { readReconfigureState } from './reconfigure-state.js';
+import { withReleaseRules } from './release-rules.js';
 import { readRestartState } from './restart-state.js';
 import { seedContext } from './seed-state.js';
 import { refusedState, type StageContext, type StateReading } from './stage-reading.js';
@@ -78,7 +79,11 @@ export async function observeStage(
     const snapshot = await takeSnapshot(platform, addresses, ports.signal, unasked);
     const undone = undoneStep(state, stage, snapshot);
     if (undone !== null) return refusedState(undone);
-    const reading = silentHost(toFence, snapshot) ?? readWithIdleMembers(state, context, snapshot, readState);
+    const found = silentHost(toFence, snapshot) ?? readWithIdleMembers(state, context, snapshot, readState);
+    const reading =
+      found.kind === 'state'
+        ? { ...found, stageState: withReleaseRules(state, stage, found.stageState, snapshot.services) }
+        : found;
     const limitMs = transientLimitMs(ports.settings, state, context, reading, snapshot);
     const leftMs = limitMs - (ports.elapsedMs() - startedAtMs);
     if (leftMs <= 0 || ports.signal.aborted) return reading;

@@ -3,6 +3,7 @@
 import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, describeEnsemble, idOf, sameEnsemble } from '../../model/ensemble.js';
 import { type StageSide, type ServerState, withSeed } from '../../model/stage.js';
+import { isRequestedFullStop } from '../../planner/stage-state.js';
 import { factsOf } from '../../planner/work/rolling.js';
 import { type HostObservation, instanceOf, type StoppedHost } from '../contract/observation.js';
 import type { LoadedList } from '../journal/events.js';
@@ -55,7 +56,7 @@ export function readRestartState(context: StageContext, snapshot: ClusterSnapsho
       fresh: stage.fresh,
       ...(reseeds.length > 0 ? { reseeds } : {}),
       ...(gone.length > 0 ? { gone } : {}),
-      fullStop: stage.fullStop,
+      fullStop: isRequestedFullStop(stage),
       family: context.family,
       ...context.rules,
       servers,
@@ -201,7 +202,7 @@ function found(server: ServerState): ServerReading {
  */
 function mayBeDown({ stage, openHosts, stopped = [], begun }: StageContext, address: Address): boolean {
   const returns = idOf(stage.from, address) === undefined && !stage.fresh.includes(address);
-  return [...openHosts, ...stopped].includes(address) || returns || (stage.fullStop && begun);
+  return [...openHosts, ...stopped].includes(address) || returns || (isRequestedFullStop(stage) && begun);
 }
 
 /** `from`: the server still needs its step in this stage. `to`: it has had it. */

@@ -223,6 +223,7 @@ function endingOf(
     case 'log-split':
     case 'log-lost-write':
     case 'log-stuck':
+    case 'stale-server':
       throw new InvariantError(
         `broken assumption: only counterexamples of the ensemble are replayed, not ${broken}`,
       );

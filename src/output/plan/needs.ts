@@ -7,6 +7,7 @@ import { confirmedRisks } from '../../planner/confirmed-risks.js';
 import { clientAddresses } from '../../planner/observer-changes.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
+import { isRequestedFullStop } from '../../planner/stage-state.js';
 import { confirmedRiskText } from './confirmed-risk-text.js';
 import { clientWords, onlyRestarts } from './wording.js';
 import { emptyHostsOf } from '../../planner/work/stage-work.js';
@@ -87,7 +88,9 @@ function consentNeeds({ consents, stages }: Plan): readonly string[] {
   const renumbered = new Set(stages.flatMap((stage) => stage.renumbered));
   return [
     ...(stages.some((stage) => stage.fullStop)
-      ? ['Announce an outage: the run stops all servers at once (--allow-outage).']
+      ? [
+          `Announce an outage: the run stops all servers at once${stages.some(isRequestedFullStop) ? ' (--allow-outage)' : ''}.`,
+        ]
       : []),
     ...(renumbered.size > 0 ? [`Agree that the server ids of ${formatList([...renumbered])} change.`] : []),
     ...(consents.allowRebuild && stages.some((stage) => stage.kind === 'rebuild')

@@ -4,6 +4,7 @@ import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
+import { isRequestedFullStop } from '../../planner/stage-state.js';
 import { stageChange } from '../../planner/wording.js';
 import { factsOf } from '../../planner/work/rolling.js';
 import { emptyHostsOf, rollingWorkOf, stageOf } from '../../planner/work/stage-work.js';
@@ -50,7 +51,7 @@ function stageWords({ from, stages }: Plan, stage: Stage): string {
     const { versions } = factsOf(work.how);
     const inPods =
       work.how.kind === 'container' ? '; only the containers, so the pods keep their addresses' : '';
-    if (stage.fullStop) return `${words}: all stop before the first one starts`;
+    if (isRequestedFullStop(stage)) return `${words}: all stop before the first one starts`;
     const isListed = versions === null || versions.from === versions.to;
     return `${words}${isListed ? '' : `: ${formatList(servers)}`}${servers.length > 1 ? ', in this order' : ''}${inPods}`;
   }

@@ -1,6 +1,7 @@
 // Findings about steps that tolerate no failure or interrupt the service.
 
 import { isIpAddress } from '../../model/address.js';
+import { hazardIn, hazardWords } from '../../model/releases.js';
 import { shellWord } from '../../model/shell-word.js';
 import { formatList, secondsWords } from '../../model/wording.js';
 import type { Finding, Stage, Step } from '../plan.js';
@@ -23,12 +24,16 @@ export function* stepFindings(
     .filter((stage) => toleratedFailures(stage) >= 2)
     .flatMap((stage) => stage.steps.filter((step) => step.failureTolerance === 0));
   const stops = stages.filter((stage) => stage.fullStop).map((stage) => `stage ${stage.number}`);
+  const hazard = hazardIn(
+    stages.flatMap(({ fullStopFor }) => fullStopFor ?? []),
+    'full-stop',
+  );
   if (stops.length > 0)
     yield {
       rule: 'full-stop',
       severity: 'warning',
       subject: formatList(stops),
-      message: `All servers are down at once in ${formatList(stops)}.`,
+      message: `All servers are down at once in ${formatList(stops)}${hazard === undefined ? '' : `, because ${hazardWords(hazard)}`}.`,
       remedy: 'Announce the outage.',
     };
   if (gaps.length > 0)

@@ -31,7 +31,8 @@ test.each<Pick<PlanRequest, 'change'> & Partial<PlanRequest>>([
 
 test.each([
   ['3.4.6', [], ['zk1', 'zk2'], 'succession.plan/1'],
-  ['3.5.3', [], ['zk1', 'zk2'], 'succession.plan/5'],
+  ['3.5.2', [], ['zk1', 'zk2'], 'succession.plan/5'],
+  ['3.5.3', [], ['zk1', 'zk2'], 'succession.plan/11'],
   ['3.8.4', ['zk1'], ['zk1'], 'succession.plan/5'],
   ['3.8.4', [], undefined, 'succession.plan/1'],
 ])(

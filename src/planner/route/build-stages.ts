@@ -24,6 +24,7 @@ import {
   type StageRules,
   type StageState,
 } from '../stage-state.js';
+import { fullStopHazard, releaseRules } from '../stage-releases.js';
 import { knownMembers } from '../known-members.js';
 
 /** Settings that apply to all stages of a route. */
@@ -32,6 +33,8 @@ export interface StageOptions extends GateBasis {
   readonly quorumKerberos: boolean;
   readonly policy: IdPolicy;
   readonly family: ZooKeeperFamily;
+  /** The releases that the servers run. */
+  readonly releases: readonly string[];
   readonly leader: Address | null;
   readonly down: readonly Address[];
   /** Members of `down` whose machines are permanently lost. */
@@ -94,10 +97,11 @@ export function draftByRestart(transitions: readonly Transition[], setting: Stag
 export function rulesIn(
   transitions: readonly Transition[],
   { work, fresh }: Transition,
-  { quorumKerberos, observers }: StageOptions,
+  { quorumKerberos, observers, releases }: StageOptions,
 ): StageRules {
   const works = transitions.map((transition) => transition.work);
-  return rulesOfWork(work, fresh, quorumKerberos ? acceptedHosts(observers, works) : 'all');
+  const accepted = quorumKerberos ? acceptedHosts(observers, works) : 'all';
+  return { ...rulesOfWork(work, fresh, accepted), ...releaseRules(work, releases) };
 }
 
 /**
@@ -124,7 +128,11 @@ export function buildStages(
     const { kind, from, to, fresh, work } = transition;
     const steps = found.steps.map((step, at): Step => ({ id: `${number}.${at + 1}`, ...step }));
     const lists = { from, ensemble: to, renumbered: renumbered(from, to), fresh };
-    stages.push(stageOf({ number, kind, ...lists, fullStop, reason, steps }, work));
+    const hazard = found.stopsAll && !fullStop ? fullStopHazard(work, setting.releases) : undefined;
+    const stop = hazard === undefined ? { fullStop } : { fullStop: true, fullStopFor: hazard.release };
+    const why =
+      hazard === undefined ? reason : `${reason} All servers stop once, because the leader must end.`;
+    stages.push(stageOf({ number, kind, ...lists, ...stop, reason: why, steps }, work));
     leader = steps.at(-1)?.leader ?? null;
   }
   return { kind: 'built', stages, proof };
@@ -173,7 +181,11 @@ function startOf(
 /** The elections of the cheapest schedule, before its proof and without the rules for Kerberos. */
 export function electionsIn(stage: RouteStage, setting: StageOptions, start: StageStart): StageElections {
   const transition = membershipChange(stage, 'restart');
-  const steps = schedule(startOf(transition, setting, start, { fullStop: stopsAll(transition, setting) }));
+  const rules = {
+    fullStop: stopsAll(transition, setting),
+    ...releaseRules(transition.work, setting.releases),
+  };
+  const steps = schedule(startOf(transition, setting, start, rules));
   // Without a schedule, the next search avoids this stage.
   if (steps === null) return { elections: 1, leader: null };
   return { elections: countElections(steps), leader: steps.at(-1)?.leader ?? null };

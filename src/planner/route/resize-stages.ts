@@ -8,7 +8,7 @@ import { formatList } from '../../model/wording.js';
 import type { Finding, Stage, HalfDoneServer } from '../plan.js';
 import type { PlanRequest } from '../request.js';
 import { provedSchedule } from '../schedule/proved-schedule.js';
-import { buildStages, type BuiltStages, type StageOptions } from './build-stages.js';
+import { buildStages, type BuiltStages, rulesIn, type StageOptions } from './build-stages.js';
 
 /** With `halfDone`, it is the same stage, from its middle. So a new pod counts as one that has begun empty. */
 export function resizeStages(
@@ -22,11 +22,12 @@ export function resizeStages(
   const route = [{ kind, from, to, fresh, work: { kind: 'resize' } }] as const;
   if (halfDone === undefined) return buildStages(route, setting);
   const { family, leader, faults, replicated } = setting;
+  const rules = rulesIn(route, route[0], setting);
   return buildStages(route, setting, () => ({
     fullStop: false,
     reason: 'A change of size was left half done. This stage gives all pods the same server list.',
     found: provedSchedule(
-      { from, to, fresh, family, leader, fullStop: false, byTemplate: true, servers: halfDone },
+      { from, to, fresh, family, leader, fullStop: false, ...rules, servers: halfDone },
       faults,
       replicated,
     ),

@@ -47,7 +47,7 @@ test('a stage between two families is proved with the joining rules of both', ()
 
 test('these proofs cover mixed versions only while all servers have one list', () => {
   const { current: from } = upgradeRequest('', '');
-  const stage = { from, to: from, fresh: [], family: '3.4.13', nextFamily: '3.5.4' } as const;
+  const stage = { from, to: from, fresh: [], family: '3.4.13', otherFamilies: ['3.5.4'] } as const;
   expect(coveringFamilies(stage)).toEqual(['3.4.13', '3.5.4']);
   expect(coveringFamilies({ ...stage, to: [{ id: 1, address: 'zk4' }, ...from.slice(1)] })).toBeNull();
   expect(coveringFamilies({ ...stage, to: from.slice(1) })).toBeNull();

@@ -5,6 +5,7 @@ import { topologyOf, type Topology } from '../../proof/zookeeper/topology.js';
 import { fullStopSteps } from './full-stop.js';
 import { keyedReconfigure } from './reconfigure.js';
 import { isComplete, allowedSteps } from './rules.js';
+import { schedule } from './schedule.js';
 import { momentKey } from './search.js';
 import type { StageState } from '../stage-state.js';
 import { isReconfigureState } from '../../proof/zookeeper/script.js';
@@ -17,6 +18,8 @@ export function completionCheck(): (stageState: StageState) => boolean {
     if (isReconfigureState(stageState)) return keyedReconfigure(stageState, new Set()) !== null;
     topology ??= topologyOf(stageState);
     const moment = momentOf(topology, stageState);
+    if (stageState.mustNotOutlive !== undefined)
+      return fullStopSteps(topology, moment, topology.all) !== null || schedule(stageState) !== null;
     return stageState.fullStop
       ? fullStopSteps(topology, moment) !== null
       : canComplete(topology, moment, known);

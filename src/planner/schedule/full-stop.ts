@@ -1,4 +1,5 @@
-// Order of steps for a full stop, when members that stay get new ids, or can't restart one at a time.
+// Order of steps for a full stop: when members that stay get new ids, can't restart one at a time, or must not outlive
+// their leader.
 
 import { at } from '../../model/invariant.js';
 import { filterSet, lowest, membersOf, type ServerSet } from '../../model/bit-set.js';
@@ -8,16 +9,23 @@ import { isComplete, type AllowedStep } from './rules.js';
 import { leavesServerDown, type RestartStepKind } from '../../model/stage.js';
 
 /**
- * Stops all servers, the leader last. Fences the outgoing members. Starts the remaining ones with the new
+ * Stops the servers, the leader last. Fences the outgoing members. Starts the remaining ones with the new
  * list, each when its new id is free: every quorum of them has every write, and after a crash the order of
  * the stops is unknown. Then adds the new members one at a time. Two lists are never in use at the same time
  * (R4, R5). Null when a new member would not join at once, or would lead.
+ *
+ * `further`: servers that stop although they have had their step in the stage, or need none.
  */
-export function fullStopSteps(topology: Topology, start: Moment): readonly AllowedStep[] | null {
+export function fullStopSteps(
+  topology: Topology,
+  start: Moment,
+  further: ServerSet = 0,
+): readonly AllowedStep[] | null {
   const steps: AllowedStep[] = [];
-  for (let moment = start; !isComplete(topology, moment);) {
-    const next = nextStep(topology, moment);
+  for (let [moment, rest] = [start, further & start.running]; !isComplete(topology, moment);) {
+    const next = nextStep(topology, moment, rest);
     if (next === null) return null;
+    rest &= ~(1 << next.server);
     const effect = stepEffect(topology, moment, next, 'exact');
     const isNew = ((topology.newMembers | topology.fresh) & (1 << next.server)) !== 0;
     const starts = !leavesServerDown(next.kind);
@@ -28,13 +36,18 @@ export function fullStopSteps(topology: Topology, start: Moment): readonly Allow
   return steps;
 }
 
-function nextStep(topology: Topology, moment: Moment): ServerStep | null {
+/** The running servers that have not had their step in the stage. */
+export function awaitingStop({ outgoingMembers }: Topology, { running, to, installed }: Moment): ServerSet {
+  return running & (outgoingMembers | ~to | ~installed);
+}
+
+function nextStep(topology: Topology, moment: Moment, further: ServerSet): ServerStep | null {
   const differing = topology.reseeded & moment.running & ~moment.installed;
   if (differing !== 0) return step('stop', differing);
-  const old = moment.running & (topology.outgoingMembers | ~moment.to | ~moment.installed);
-  if (old !== 0) return step('stop', firstToStop(topology, moment, old));
-  const unfenced = topology.outgoingMembers & ~moment.fenced;
+  const unfenced = topology.outgoingMembers & ~moment.running & ~moment.fenced;
   if (unfenced !== 0) return step('fence', unfenced);
+  const stopping = awaitingStop(topology, moment) | further;
+  if (stopping !== 0) return firstToStop(topology, moment, stopping);
   const down = topology.survivors & moment.installed & ~moment.running;
   if (down !== 0) return nextToReturn(topology, moment, down);
   const empty = (topology.survivors | topology.newMembers) & ~moment.running & ~moment.installed;
@@ -48,6 +61,9 @@ function nextStep(topology: Topology, moment: Moment): ServerStep | null {
  * cycle, one of the servers is fenced until its turn.
  */
 function nextToReturn(topology: Topology, moment: Moment, down: ServerSet): ServerStep {
+  // A server that only has to start comes first: the step of another one can install a release, or reboot its host.
+  const ready = down & moment.to & ~moment.fenced;
+  if (ready !== 0 && topology.stable) return step('start', ready);
   if (topology.restarts) return step((moment.to & (1 << lowest(down))) === 0 ? 'restart' : 'start', down);
   const rivals = membersOf(down).map((server) => rivalsOf(topology, moment, server));
   const free = membersOf(down).filter((_, index) => rivals[index] === 0);
@@ -65,12 +81,13 @@ function step(kind: RestartStepKind, set: ServerSet): ServerStep {
 
 /**
  * Outgoing members first, so that the last writes are on members that stay. The leader last, because it has
- * all writes.
+ * all writes. A StatefulSet gives up only its last pod.
  */
-function firstToStop(topology: Topology, { leader }: Moment, running: ServerSet): ServerSet {
+function firstToStop(topology: Topology, { leader }: Moment, running: ServerSet): ServerStep {
   const followers = leader < 0 ? running : running & ~(1 << leader);
-  if ((followers & topology.outgoingMembers) !== 0) return followers & topology.outgoingMembers;
-  return followers === 0 ? running : followers;
+  const outgoing = membersOf(followers & topology.outgoingMembers);
+  const server = outgoing.at(topology.byTemplate ? -1 : 0) ?? lowest(followers || running);
+  return { kind: 'stop', server };
 }
 
 function joins(after: Moment, server: number): boolean {

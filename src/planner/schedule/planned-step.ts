@@ -10,4 +10,6 @@ export type PlannedAction = Pick<Step, 'kind' | 'host' | 'reason'>;
 export interface KeyedSchedule {
   readonly steps: readonly PlannedStep[];
   readonly keys: readonly string[];
+  /** Whether the steps are a full stop, or end with one. */
+  readonly stopsAll: boolean;
 }

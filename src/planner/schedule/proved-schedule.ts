@@ -7,15 +7,15 @@ import type { Address } from '../../model/ensemble.js';
 import type { Step } from '../plan.js';
 import { completionCheck } from './can-complete.js';
 import { predict } from '../predict/predict.js';
-import type { PlannedStep } from './planned-step.js';
+import type { KeyedSchedule } from './planned-step.js';
 import { keyedSchedule } from './schedule.js';
 import type { StageState } from '../stage-state.js';
 import { seedOf, withSeed } from '../../model/stage.js';
 
 /** A proved schedule, or the cheapest schedule under the rules with the reason why it is not safe. */
 export type ProvedSchedule =
-  | { readonly kind: 'proved'; readonly steps: readonly PlannedStep[]; readonly proof: ScriptProof }
-  | { readonly kind: 'refuted'; readonly steps: readonly PlannedStep[]; readonly proof: ScriptProof }
+  | ({ readonly kind: 'proved'; readonly proof: ScriptProof } & Omit<KeyedSchedule, 'keys'>)
+  | ({ readonly kind: 'refuted'; readonly proof: ScriptProof } & Omit<KeyedSchedule, 'keys'>)
   /** No order satisfies the rules. */
   | { readonly kind: 'none' };
 
@@ -38,11 +38,11 @@ export function provedSchedule(
   for (let tries = 0; tries < maxTries; tries += 1) {
     const found = keyedSchedule(stageState, excluded);
     if (found === null) return first;
-    const { steps, keys } = found;
+    const { keys, ...order } = found;
     const replan = (observed: ObservedState): boolean => canComplete({ ...stageState, ...observed });
-    const proof = proveScript(scriptOf(stageState, steps), { faults }, replan, replicated);
-    if (proof.verdict !== 'unsafe') return { kind: 'proved', steps, proof };
-    if (first.kind === 'none') first = { kind: 'refuted', steps, proof };
+    const proof = proveScript(scriptOf(stageState, order.steps), { faults }, replan, replicated);
+    if (proof.verdict !== 'unsafe') return { kind: 'proved', ...order, proof };
+    if (first.kind === 'none') first = { kind: 'refuted', ...order, proof };
     const unsafeStep = keys[proof.refutation?.step ?? -1];
     if (unsafeStep === undefined) return first;
     excluded.add(unsafeStep);

@@ -33,7 +33,7 @@ export function keyedReconfigure(
   const [steps, keys]: [PlannedStep[], string[]] = [[], []];
   for (let now = stageState; ;) {
     const choice = nextChoice(now, excluded);
-    if (choice === null) return isReconfigured(now) ? { steps, keys } : null;
+    if (choice === null) return isReconfigured(now) ? { steps, keys, stopsAll: false } : null;
     const { after, ...prediction } = predictReconfigureStep(now, choice.kind, choice.host);
     if (prediction.failureTolerance < 0) return null;
     keys.push(choiceKey(now, choice));

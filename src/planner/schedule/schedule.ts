@@ -2,9 +2,9 @@
 
 import { setOf } from '../../model/bit-set.js';
 import { at } from '../../model/invariant.js';
-import { momentOf, playSteps } from '../predict/predict.js';
+import { type Moment, momentOf, playSteps } from '../predict/predict.js';
 import { topologyOf } from '../../proof/zookeeper/topology.js';
-import { safestSteps } from './detours.js';
+import { type DetourSearch, safestSteps } from './detours.js';
 import { fullStopSteps } from './full-stop.js';
 import { reasonFor } from './reason.js';
 import { pendingSeeds } from './seeds.js';
@@ -13,6 +13,7 @@ import { type ExcludedSteps, stepKey } from './search.js';
 import type { StageState } from '../stage-state.js';
 import type { PlannedAction, PlannedStep, KeyedSchedule } from './planned-step.js';
 import { isReconfigureState } from '../../proof/zookeeper/script.js';
+import { type Order, withoutStale } from './without-stale.js';
 import { withMove } from './move.js';
 
 /**
@@ -41,13 +42,14 @@ export function keyedSchedule(stageState: StageState, excluded: ExcludedSteps): 
     startable,
     known: setOf(stageState.known?.map((address) => topology.addresses.indexOf(address)) ?? []),
   };
-  const found = fullStop ? fullStopSteps(topology, start) : safestSteps(search, start);
-  if (found === null) return null;
+  const order = withoutStale(topology, stageState, start, usualOrder(search, start, fullStop));
+  if (order === null) return null;
+  const { steps: found, fullStopFrom } = order;
   const moments = [start, ...found.map((step) => step.effect.after)];
   const steps = found.map((step, index): PlannedAction => ({
     kind: step.kind,
     host: at(topology.addresses, step.server),
-    reason: reasonFor({ topology, before: at(moments, index), step, fullStop }),
+    reason: reasonFor({ topology, before: at(moments, index), step, fullStop: index >= fullStopFrom }),
   }));
   // A member that is down returns first: it raises the failure tolerance.
   const starts = steps.findIndex((step) => step.kind !== 'start');
@@ -61,5 +63,11 @@ export function keyedSchedule(stageState: StageState, excluded: ExcludedSteps): 
     steps: playSteps(stageState, withMove(stageState, all)).steps,
     // A move has no other order to try.
     keys: stageState.move === undefined ? found.map((step, index) => stepKey(at(moments, index), step)) : [],
+    stopsAll: fullStopFrom < found.length,
   };
+}
+
+function usualOrder(search: DetourSearch, start: Moment, fullStop: boolean): Order | null {
+  const steps = fullStop ? fullStopSteps(search.topology, start) : safestSteps(search, start);
+  return steps && { steps, fullStopFrom: fullStop ? 0 : steps.length };
 }

@@ -17,7 +17,7 @@ import { parseAddress } from '../../model/address.js';
 import { parseStoredSetting } from '../../model/change/setting.js';
 import { upgradeSteps } from '../../model/change/upgrade.js';
 import { familyOf } from '../../model/family.js';
-import { needsRemedy } from '../../model/releases.js';
+import { hazardIn } from '../../model/releases.js';
 import { missingFrom } from '../../model/change.js';
 import type { StepKind } from '../../model/stage.js';
 import { formatList } from '../../model/wording.js';
@@ -26,8 +26,10 @@ import { traitsOf } from '../platform-traits.js';
 import { stagesOfChange } from '../work/added-restarts.js';
 import { formatFaults } from '../formats.js';
 import { areSecurityRounds } from '../route/setting-rounds.js';
-import { type OptionalField, hasPods } from '../work/stage-work.js';
+import { type OptionalField, hasPods, workOf } from '../work/stage-work.js';
 import { beginsReconfiguration } from '../work/stage-work.js';
+import { fullStopHazard, plannedReleases } from '../stage-releases.js';
+import { isRequestedFullStop } from '../stage-state.js';
 import { refusalOfStage } from '../refused-work.js';
 
 /** A proof counts faults in 3 bits. */
@@ -97,8 +99,9 @@ function* forbiddenTexts({ from, to, observers, stages }: Plan): Iterable<string
 function* unsupportedParts(plan: Plan): Iterable<string> {
   const { zookeeper, proof, consents } = plan;
   if (familyOf(zookeeper) === undefined) yield `The joining rules of ZooKeeper ${zookeeper} are not known.`;
-  if (changesRunningList(plan) && needsRemedy([zookeeper], 'full-stop-for-list'))
-    yield `ZooKeeper ${zookeeper} can elect a leader that cannot commit (ZOOKEEPER-3829).`;
+  const faulty = hazardIn(plannedReleases(plan), 'full-stop-for-list');
+  if (changesRunningList(plan) && faulty !== undefined)
+    yield `ZooKeeper ${faulty.release} can elect a leader that cannot commit (ZOOKEEPER-3829).`;
   if (proof.faults > maxFaults)
     yield `A proof can have at most ${maxFaults} faults, and this one has ${proof.faults}.`;
   for (const { rule, severity, message } of plan.findings)
@@ -152,13 +155,18 @@ function reinstalledMembers(stages: readonly Stage[]): readonly Address[] {
   );
 }
 
-function* stageFaults({ consents, idPolicy, halfDone }: Plan, stage: Stage): Iterable<string> {
-  const { number, from, ensemble, fresh, fullStop } = stage;
+function* stageFaults(plan: Plan, stage: Stage): Iterable<string> {
+  const { consents, idPolicy, halfDone } = plan;
+  const { number, from, ensemble, fresh, fullStopFor } = stage;
+  const fullStop = isRequestedFullStop(stage);
   const moved = renumbered(from, ensemble);
   if (moved.length > 0 && !fullStop && !consents.allowRenumber)
     yield `Stage ${number} changes the id of ${moved.join(', ')} without a full stop and without the consent --allow-renumber.`;
   if (fullStop && !consents.allowOutage)
     yield `Stage ${number} stops every server without the consent --allow-outage.`;
+  const hazard = stage.fullStop ? fullStopHazard(workOf(stage), plannedReleases(plan)) : undefined;
+  if (fullStopFor !== undefined && fullStopFor !== hazard?.release)
+    yield `Stage ${number} has \`fullStopFor\`, but no full stop that a release of the plan needs.`;
   const addresses = ensemble.map((member) => member.address);
   if (idPolicy === 'sorted' && !sameEnsemble(ensemble, sortedEnsemble(addresses)))
     yield `Stage ${number} ends with ids that do not follow the sorted addresses.`;
@@ -261,7 +269,7 @@ function* fieldFaults(stage: Stage): Iterable<string> {
       yield `it has \`${field}\`, which only ${kinds.length === 0 ? 'a rollback' : `a stage of the kind ${kinds.join(' or ')}`} can have`;
   if (needs !== undefined && (stage[needs] ?? []).length === 0) yield `it names no host in \`${needs}\``;
   if (stage.method === 'reconfigure' && !canReconfigure) yield 'it has the method `reconfigure`';
-  if (stage.fullStop && !canStopAll) yield 'it stops every server';
+  if (isRequestedFullStop(stage) && !canStopAll) yield 'it stops every server';
 }
 
 function* memberFaults(stage: Stage): Iterable<string> {
@@ -332,7 +340,7 @@ function* restartFaults(
     if (restarts.indexOf(host) < index) yield `\`restarts\` names ${host} twice`;
   }
   const isPlain = [stage.reboot, stage.upgrade, stage.whileStopped].every((field) => field === undefined);
-  if (stage.fullStop && !(isPlain && traitsOf(platform).capabilities.restartOptions))
+  if (isRequestedFullStop(stage) && !(isPlain && traitsOf(platform).capabilities.restartOptions))
     yield 'it stops every server';
   else if (stage.fullStop && stage.steps.every(({ kind }) => kind !== 'stop'))
     yield 'it stops every server, which its steps do not show';

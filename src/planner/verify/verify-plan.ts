@@ -10,8 +10,15 @@ import type { Finding, Plan, Stage } from '../plan.js';
 import { provedStores, withServers } from '../half-done.js';
 import { provedSteps, scriptOf } from '../schedule/proved-schedule.js';
 import { stageObstacles, startObstacles } from './verify-findings.js';
+import { staleRefutation } from './stale-refutation.js';
 import type { Verdict } from './verification.js';
-import { type StageState, rulesOf, stateAtStart, notRebuiltYet } from '../stage-state.js';
+import {
+  isRequestedFullStop,
+  type StageState,
+  rulesOf,
+  stateAtStart,
+  notRebuiltYet,
+} from '../stage-state.js';
 import { isByReconfiguration } from '../work/stage-work.js';
 
 /** One stage to prove. Plain data, so that a worker thread can receive it. */
@@ -39,13 +46,13 @@ export function prepareStages(plan: Plan): readonly PreparedStage[] {
     const leader = index === 0 ? plan.leader : (earlier.at(-1)?.steps.at(-1)?.leader ?? null);
     const findings = [...stageObstacles(stage, leader), ...startObstacles(plan)];
     if (family === undefined || findings.length > 0) return { kind: 'obstacle', stage, findings };
-    const { from, ensemble: to, fresh, fullStop } = stage;
+    const { from, ensemble: to, fresh } = stage;
     const start = stateAtStart(
       {
         from,
         to,
         fresh,
-        fullStop,
+        fullStop: isRequestedFullStop(stage),
         family,
         leader,
         ...rulesOf(plan, stage),
@@ -107,6 +114,8 @@ function prove(
   bounds: ProofBounds,
   replicated: readonly Replicated[],
 ): ScriptProof {
+  const refutation = staleRefutation(stageState, script.steps);
+  if (refutation !== null) return { verdict: 'unsafe', refutation, states: 0, transitions: 0, bytes: 0 };
   const canComplete = completionCheck();
   return proveScript(script, bounds, (observed) => canComplete({ ...stageState, ...observed }), replicated);
 }

@@ -89,10 +89,10 @@ export type ConfigChange =
   /** A rollback brings back the configuration that it had before the stage with the stamp `savedBy`. */
   | { readonly kind: 'restore'; readonly savedBy: string; readonly endsReconfiguration?: true };
 
-/** The fields of `Stage` that can be absent. */
+/** The fields of `Stage` that store its work, and can be absent. */
 export type OptionalField = {
   [Field in keyof Stage]-?: undefined extends Stage[Field] ? Field : never;
-}[keyof Stage];
+}[Exclude<keyof Stage, 'fullStopFor'>];
 
 /** The fields that every stage has, whatever its work is. */
 export type StageFrame = Omit<Stage, 'method' | OptionalField>;
@@ -149,9 +149,10 @@ export function plainRestarts(
 
 /** The stage that does this work: the inverse of `workOn`. If `frame` is a stage, its work is replaced. */
 export function stageOf(frame: StageFrame, work: StageWork): Stage {
-  const { number, kind, from, ensemble, renumbered, fresh, fullStop, reason, steps } = frame;
+  const { number, kind, from, ensemble, renumbered, fresh, fullStop, fullStopFor, reason, steps } = frame;
   const { method, ...optional } = fieldsOf(work);
-  return { number, kind, method, from, ensemble, renumbered, fresh, fullStop, reason, steps, ...optional };
+  const stop = { fullStop, ...(fullStopFor !== undefined && { fullStopFor }) };
+  return { number, kind, method, from, ensemble, renumbered, fresh, ...stop, reason, steps, ...optional };
 }
 
 /** The keys come in the order in which released plans and journals have them. */

@@ -93,8 +93,8 @@ export interface StageEnsembles {
    */
   readonly reseeds?: readonly Address[];
   readonly family: ZooKeeperFamily;
-  /** In an upgrade: the family of a server after its restart. Absent: `family`. */
-  readonly nextFamily?: ZooKeeperFamily;
+  /** Further families that servers of the stage have, or get by an upgrade. Absent: none. */
+  readonly otherFamilies?: readonly ZooKeeperFamily[];
   /**
    * Members whose machines are permanently lost: not running, and fenced. If `fresh` has one, the stage
    * rebuilds it.

@@ -1,0 +1,42 @@
+// Adds to the state of a stage what the run has learned about its releases. Pure.
+//
+// A plan knows the releases of the members. That of a new host shows only when its seed answers, and a plan of 0.5.0 or
+// earlier names only one release. A server without a leader reports none, so the journal's gates count too.
+
+import type { Address } from '../../model/ensemble.js';
+import { leavesServerDown } from '../../model/stage.js';
+import type { Stage } from '../../planner/plan.js';
+import { predict } from '../../planner/predict/predict.js';
+import { plannedReleases, releaseRules } from '../../planner/stage-releases.js';
+import type { StageState } from '../../planner/stage-state.js';
+import { workOf } from '../../planner/work/stage-work.js';
+import type { RunState } from '../journal/run-state.js';
+import type { Services } from './cluster-snapshot.js';
+
+/** The releases of the plan, and those that servers have reported during the run or in `services`. */
+export function releasesMet({ plan, stages }: RunState, services: Services): readonly string[] {
+  const gates = stages.flatMap(({ gate, steps }) => [gate, ...steps.flatMap(({ done }) => done?.gate ?? [])]);
+  const reports = [...gates.flatMap(({ servers }) => servers), ...services.values()];
+  return [...new Set([...plannedReleases(plan), ...reports.flatMap(({ version }) => version ?? [])])];
+}
+
+export function withReleaseRules(
+  state: RunState,
+  stage: Stage,
+  observed: StageState,
+  services: Services,
+): StageState {
+  const stageState = { ...observed, ...releaseRules(workOf(stage), releasesMet(state, services)) };
+  if (stageState.mustNotOutlive === undefined || predict(stageState).leader !== null) return stageState;
+  const started = startedWithoutLeader(state);
+  const stale = observed.servers.filter(({ running, address }) => running && !started.includes(address));
+  return stale.length === 0 ? stageState : { ...stageState, stale: stale.map(({ address }) => address) };
+}
+
+/** The hosts whose servers the run has started since its last gate with a leader. */
+function startedWithoutLeader({ stages }: RunState): readonly Address[] {
+  const steps = stages.flatMap((stage) => stage.steps);
+  return steps
+    .slice(steps.findLastIndex(({ done }) => done !== null && done.gate.leader !== null) + 1)
+    .flatMap(({ step }) => (leavesServerDown(step.kind) ? [] : step.host));
+}
