@@ -9,8 +9,11 @@ const settleMs = 900_000;
 const trials = trialsFolder();
 
 /** A replacement with a quiet time, on a platform where all services run if every member serves. */
-async function quietTrial(look: (id: string, looks: number) => ApprovalDecision | null): Promise<Trial> {
-  const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
+async function quietTrial(
+  look: (id: string, looks: number) => ApprovalDecision | null,
+  release = '3.8.0',
+): Promise<Trial> {
+  const trial = await exampleTrial(trials, 'one of three replaced', release);
   let looks = 0;
   return Object.assign(trial, {
     settings: { ...trial.settings, settleMs },
@@ -61,6 +64,16 @@ describe('the quiet time after a changed member', () => {
     expect(approvals.length).toBeGreaterThan(0);
     expect(approvals.length).toBeLessThan(steps.length);
     expect(approvals.at(-1)?.id).toBe(`settle-${steps.at(-1)?.id}`);
+  });
+
+  test('is skipped in the outage of a full stop', async () => {
+    const trial = await quietTrial(() => null, '3.4.10');
+    expect(await trial.start()).toEqual({ kind: 'finished' });
+    const { approvals, stages } = await trial.state();
+    const steps = stages.flatMap((stage) => stage.steps.map(({ step }) => step));
+    const served = steps.filter(({ serving }) => serving.length > 0);
+    expect(served.length).toBeLessThan(steps.length);
+    expect(approvals.map(({ id }) => id)).toEqual(served.map(({ id }) => `settle-${id}`));
   });
 
   test('ends when a person ends it, and the journal names that person', async () => {

@@ -17,12 +17,13 @@ import { watchUntilDecision } from './watch-until-decision.js';
 
 /**
  * Whether the quiet time after the last step of `stage` is still to come, or was interrupted. A rollback has
- * none. None begins while a member lacks one of its services either: the run must leave that state soon.
+ * none. None begins during an outage, or while a member lacks one of its services: the run must leave that state soon.
  */
 export function isQuietTimeDue(run: Run, stage: Stage, moment: GateMoment): boolean {
   const state = run.log.state();
   const step = lastStepOf(state, stage);
   if ((run.settings.settleMs ?? 0) === 0 || step === undefined || isRollback(state)) return false;
+  if (moment.expectation.serving.length === 0) return false;
   const begun = quietTimeAfter(state, step);
   return begun === undefined
     ? run.platform.dependent?.runsEverywhere(moment) !== false
