@@ -16,6 +16,9 @@ export function nameOf(address: Address): string {
 /** On the bootstrap node: the DNS names of the lab, in the format of `/etc/hosts`. */
 export const namesFile = '/etc/succession-lab/dns/names';
 
+/** The name of the bootstrap node in the lab's DNS. */
+export const bootstrapName = 'bootstrap.lab.example';
+
 export async function writeFirstFiles(
   directory: string,
   plan: HostsPlan,
@@ -48,6 +51,7 @@ export async function writeFirstFiles(
   }
   if (role !== 'bootstrap') return;
   await put(namesFile, namesText(plan));
+  await put(join(dirname(namesFile), 'bootstrap'), `${address} ${bootstrapName}\n`);
   await put('/etc/nginx/sites-enabled/default', site);
   await put('/etc/nginx/nginx.conf', nginx);
   await put('/etc/systemd/system/lab-dns.service', dnsUnit(address));

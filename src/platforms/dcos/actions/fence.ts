@@ -99,6 +99,8 @@ export async function proveFence(proof: FenceProof, evidence: readonly string[])
       : `this machine reaches port ${compared.join(', ')} of ${from}, and none of the ports ${masterPorts.join(', ')} of ${address}`,
     `${from}, whose ZooKeeper ${witness.runs ? 'runs' : 'is down'}, reaches none of the ports ${masterPorts.join(', ')}`,
   ];
+  // In a full stop, no session can end. The gate after the start counts the replicas.
+  if (!witness.runs) return { kind: 'done', evidence: proved };
   const replica = await awaitForgotten({
     ...proof,
     others: [from, ...others.filter((other) => other !== from)],

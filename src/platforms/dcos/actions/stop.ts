@@ -3,6 +3,8 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import { shellFile, shellScript } from '../../../remote/shell-file.js';
 import type { DcosHosts } from '../cluster-file.js';
 import { masterLibrary, stopLibrary } from '../shell-libraries.js';
+import { configurationToDownload } from '../tasks/configuration/download-task.js';
+import { keepLibrary } from '../tasks/configuration/kept-configuration.js';
 import { runHostAction } from './run-action.js';
 
 const stop = shellFile(new URL('../shell/actions/stop.sh', import.meta.url));
@@ -12,15 +14,24 @@ export const stopScript: string = shellScript(masterLibrary, stopLibrary, stop({
 /** Two rounds of `systemctl stop`, and the checks after them. */
 export const stopMs: number = 7 * 60_000;
 
-/** Stops DC/OS on a master. An outgoing master gets the same stop, and its `fence` keeps it down. */
+/**
+ * Stops DC/OS on a master. An outgoing master gets the same stop, and its `fence` keeps it down.
+ *
+ * A master that stays can have lost what the task `download` gave it. This is its last moment with a name server.
+ */
 export function stopMaster(
   { transport }: DcosHosts,
-  { address }: Pick<StopAction | RetireAction, 'address'>,
+  { kind, address }: Pick<StopAction | RetireAction, 'kind' | 'address'>,
   context: ActionContext,
 ): Promise<Outcome> {
-  return runHostAction(
-    transport,
-    { address, unitSuffix: 'stop', script: stopScript, timeoutMs: stopMs },
-    context,
-  );
+  const next = kind === 'stop' ? configurationToDownload(context) : null;
+  const keeping =
+    next === null
+      ? []
+      : [
+          keepLibrary(next),
+          'output=$(keep_configuration 2>&1) || say did "no download before the stop: $output"',
+        ];
+  const script = shellScript(masterLibrary, stopLibrary, keeping, stop({}));
+  return runHostAction(transport, { address, unitSuffix: 'stop', script, timeoutMs: stopMs }, context);
 }

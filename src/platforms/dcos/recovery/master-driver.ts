@@ -65,7 +65,7 @@ export function masterDriver(
         withSecondTry(work.context, () =>
           inTurn(
             () => hold(work, address),
-            () => stopMaster(dcos, { address }, attemptOf(work)),
+            () => stopMaster(dcos, { kind: 'stop', address }, attemptOf(work)),
           ),
         ),
       ),

@@ -55,18 +55,23 @@ describe('the tasks around restarts', () => {
 
   test.each([
     { name: 'no change', first: restart, stage: restart, around: ['1.checks'] },
-    { name: 'a change', first: change, stage: change, around: ['1.configure', '1.checks', '1.agents'] },
+    {
+      name: 'a change',
+      first: change,
+      stage: change,
+      around: ['1.configure', '1.download', '1.checks', '1.agents'],
+    },
     {
       name: 'a rollback',
       first: change,
       stage: undo,
-      around: ['2.configure', '2.repair', '2.checks', '2.agents'],
+      around: ['2.configure', '2.repair', '2.bootstrap', '2.checks', '2.agents'],
     },
     {
       name: 'an early rollback',
       first: change,
       stage: { ...undo, restarts: [] },
-      around: ['2.configure', '2.checks'],
+      around: ['2.configure', '2.bootstrap', '2.checks'],
     },
   ])('$name', ({ first, stage, around }) => {
     const tasks = dcosTasks({ cluster, transport: nowhere }, { ...plan, stages: [first] });
@@ -122,7 +127,12 @@ describe('the tasks around the stages', () => {
     const undone = dcosTasks({ cluster, transport: nowhere }, plan);
     const undo = stageOf(2, half, start, []);
     expect(ids(undone.beforeStage(undo))).toEqual(['2.configure']);
-    expect(ids(undone.afterStage(undo, null))).toEqual(['2.certificates', '2.checks', '2.decommission']);
+    expect(ids(undone.afterStage(undo, null))).toEqual([
+      '2.bootstrap',
+      '2.certificates',
+      '2.checks',
+      '2.decommission',
+    ]);
     const dns = undone.afterRun([undo]).find((task) => task.kind === 'dns');
     expect(dns?.sentence).toContain('master.example');
   });

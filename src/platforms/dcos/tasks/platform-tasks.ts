@@ -1,4 +1,4 @@
-import { type Address, addressesIn, type Ensemble, idOf } from '../../../model/ensemble.js';
+import { type Address, addressesIn, type Ensemble, idOf, sameEnsemble } from '../../../model/ensemble.js';
 import type { NewConfiguration, Plan, Stage } from '../../../planner/plan.js';
 import { isPlainRestart, newConfigurationOf, rollingWorkOf } from '../../../planner/work/stage-work.js';
 import type { Task, RunTasks } from '../../../engine/contract/task.js';
@@ -30,7 +30,8 @@ import { mayHaveAuthority, mayHaveExhibitorTls } from '../enterprise-places.js';
 import { downloadTask } from './configuration/download-task.js';
 import { finalAddressTasks, handoverTasks } from '../../../servers/actions/addresses/address-tasks.js';
 import { preflightTask } from '../examine/preflight.js';
-import { tasksBeforeRestarts } from './restart/restart-tasks.js';
+import { ifPostponed, unlessKept } from './configuration/masters-first.js';
+import { restoreTask, tasksBeforeRestarts } from './restart/restart-tasks.js';
 import { type MesosAccess, mesosAccess } from '../observe/services/mesos-access.js';
 import { storesOf } from './databases/stores.js';
 import { compact } from '../../../model/compact.js';
@@ -62,6 +63,10 @@ export function dcosTasks(
   // The restarts before a roll-out change no configuration.
   const changeIn = (stage: Stage): NewConfiguration | null =>
     restartedFirst.length > 0 && isPlainRestart(stage) ? null : change;
+  const isUndoingChange = (stage: Stage): boolean =>
+    changeIn(stage) !== null && newConfigurationOf(stage) === null;
+  const staying = ({ from, ensemble }: Stage): readonly Address[] =>
+    addressesIn(from).filter((host) => idOf(ensemble, host) !== undefined && !plan.down.includes(host));
   const notIn = (ensemble: Ensemble): readonly Address[] =>
     without(addressesIn(plan.from, ...plan.stages.map((stage) => stage.ensemble)), ensemble);
   const reachedBy = (finished: readonly Stage[]): Ensemble => finished.at(-1)?.ensemble ?? last;
@@ -86,17 +91,24 @@ export function dcosTasks(
       ]),
     beforeStage: (stage) =>
       rollingWorkOf(stage) !== null
-        ? tasksBeforeRestarts(hosts, access, stage, changeIn(stage))
+        ? tasksBeforeRestarts(hosts, access, stage, changeIn(stage), staying(stage))
         : [
             ...handoverTasks(addresses, stage, clients),
-            configureTask(hosts, stage, last),
+            isUndoing(plan, stage)
+              ? unlessKept(hosts.transport, stage.number, staying(stage), configureTask(hosts, stage, last))
+              : configureTask(hosts, stage, last),
             ...downloadTasks(hosts, plan, stage),
             ...authorityTasks(hosts, stage),
             ...exhibitorTlsTasks(hosts, stage),
           ],
     afterStage: (stage, next) => {
       const knowMaster = agentsListDuring(plan, stage).some((one) => idOf(stage.ensemble, one) !== undefined);
+      const restore =
+        rollingWorkOf(stage) === null
+          ? isUndoing(plan, stage) && configureTask(hosts, stage, last)
+          : change !== null && isUndoingChange(stage) && restoreTask(hosts, stage, change);
       const after = compact([
+        restore !== false && ifPostponed(stage.number, restore),
         ...tasksAfter(hosts, plan, stage),
         hasAgents(cluster) &&
           needsAgentRound(plan, stage, next) &&
@@ -126,6 +138,12 @@ export function dcosTasks(
   };
 }
 
+/** Whether a rollback has added the stage: it has no planned steps, and returns to the masters of the stage before it. */
+function isUndoing({ stages }: ListedPlan, { number, ensemble, steps }: Stage): boolean {
+  const before = stages.find((stage) => stage.number === number - 1);
+  return steps.length === 0 && before !== undefined && sameEnsemble(before.from, ensemble);
+}
+
 function without(addresses: readonly Address[], ensemble: Ensemble): readonly Address[] {
   return addresses.filter((address) => idOf(ensemble, address) === undefined);
 }
@@ -138,8 +156,8 @@ function stayingFirst({ stages }: ListedPlan, members: readonly Address[]): read
 }
 
 /**
- * A master that is down downloads in its own step. A rollback has no planned steps, and its masters have the
- * packages.
+ * A master that is down downloads in its own step. A rollback has no planned steps, and its masters have kept the
+ * former configuration.
  */
 function downloadTasks(
   { transport }: DcosHosts,

@@ -22,10 +22,11 @@ export function generatorName(variant: LabOrder['variant']): string {
  * blank lines and an unsorted list.
  */
 function configOf(order: LabOrder): string {
+  const { bootstrap_url: url = `http://${order.bootstrap}:80`, ...further } = order.extra ?? {};
   return [
     '---',
     '# Managed by hand. Ask in #platform before you change the list of masters!',
-    `bootstrap_url: http://${order.bootstrap}:80`,
+    `bootstrap_url: ${url}`,
     'cluster_name: lab',
     '',
     '# The masters. Their order here means nothing: the generator sorts them.',
@@ -49,7 +50,7 @@ function configOf(order: LabOrder): string {
     '    - name: dcos',
     '      subnet: 9.0.0.0/8',
     '      prefix: 26',
-    ...Object.entries(order.extra ?? {}).map(([key, value]) => `${key}: ${value}`),
+    ...Object.entries(further).map(([key, value]) => `${key}: ${value}`),
     '',
   ].join('\n');
 }

@@ -3,7 +3,7 @@
 . ./start-units.sh
 : "${list?}"         # The server list that the configuration has, as `1:10.0.0.1,2:10.0.0.2`.
 : "${package?}"      # The id of the configuration package, which must be active afterwards.
-: "${upgrade_url?}"  # The URL of dcos_node_upgrade.sh for this package.
+: "${upgrade_url?}"  # The URL of dcos_node_upgrade.sh for this package, unless the master has kept the script.
 : "${dcos_version?}" # The version of the cluster, which the master must still have afterwards.
 : "${skips_checks?}" # yes or no: whether dcos_node_upgrade.sh gets --skip-checks. Its checks can't pass while
                      # the services of this master wait for other masters.
@@ -24,7 +24,8 @@ ask_after_activation() {
 # The script gets no role as an argument: with one, it would never end from 1.13 on.
 run_upgrade_script() {
   folder=$(mktemp -d) || fail write 'mktemp failed'
-  download "$upgrade_url" "$folder/dcos_node_upgrade.sh"
+  cp "$kept_scripts/$package.sh" "$folder/dcos_node_upgrade.sh" 2>/dev/null ||
+    download "$upgrade_url" "$folder/dcos_node_upgrade.sh"
   set -- "$folder/dcos_node_upgrade.sh"
   [ "$skips_checks" = no ] || set -- "$@" --skip-checks
   ending_exhibitor=$(exhibitor_process)

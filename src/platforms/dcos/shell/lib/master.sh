@@ -28,6 +28,8 @@ reboot_file=/var/lib/dcos/succession.reboot
 hold_file=/var/lib/dcos/succession.hold hold_drop_in=succession-hold.conf
 # Exists while a recovery installs DC/OS.
 installing_file=/var/lib/dcos/succession.installing
+# Has dcos_node_upgrade.sh for the next and the former configuration, as PACKAGE.sh: see keep-configuration.sh.
+kept_scripts=/var/lib/dcos/succession.upgrade
 
 # Prints the seconds since the boot. Time limits use it instead of `date`, because NTP can set the clock of a
 # new host while a script waits.
@@ -143,7 +145,8 @@ is_dcos_state() {
   case $1 in
     marathon | metronome | telegraf | pki | exhibitor-tls-artifacts) return 1 ;;
     exhibitor | mesos | cockroach | etcd | navstar | spartan | minuteman | cluster-id | bootstrap | exec) ;;
-    3dt | bouncer | cosmos | secrets | calico | flb-storage | succession.processes) ;;
+    3dt | bouncer | cosmos | secrets | calico | flb-storage) ;;
+    succession.processes | succession.upgrade | succession.upgrade.new) ;;
     dcos-oauth | dcos-history | dcos-diagnostics | dcos-net | dcos-ui-update-service) ;;
     *) [ -e "/opt/mesosphere/active/$1" ] ;;
   esac
@@ -186,6 +189,13 @@ dcos_leftovers() {
 configuration_package() {
   package_folder=$(readlink -f /opt/mesosphere/active/dcos-config 2>/dev/null) || return 0
   printf %s "${package_folder##*/}"
+}
+
+# can_activate PACKAGE: true if this configuration is active, or if its activation needs no download.
+can_activate() {
+  [ "$(configuration_package)" != "$1" ] || return 0
+  [ -s "$kept_scripts/$1.sh" ] && [ -d "/opt/mesosphere/packages/$1" ] &&
+    [ -d "/opt/mesosphere/packages/dcos-metadata--${1#*--}" ]
 }
 
 # True if DC/OS starts after a reboot.

@@ -3,6 +3,7 @@
 import { notReady } from '../../../../engine/contract/host-problem.js';
 import type { Outcome } from '../../../../engine/contract/platform.js';
 import type { Task, TaskReading } from '../../../../engine/contract/task.js';
+import type { Address } from '../../../../model/ensemble.js';
 import type { NewConfiguration, Stage } from '../../../../planner/plan.js';
 import { newConfigurationOf, rollingWorkOf } from '../../../../planner/work/stage-work.js';
 import { failed } from '../../../../engine/contract/outcome.js';
@@ -19,6 +20,8 @@ import {
   unknown,
   writeState,
 } from '../configuration/configuration-job.js';
+import { downloadTask } from '../configuration/download-task.js';
+import { unlessKept } from '../configuration/masters-first.js';
 import { awaitEarlierGenerator, checkBuild, generate } from '../configuration/generate-configuration.js';
 import { judgeServed } from '../configuration/served-configuration.js';
 import { installsScript, restoreScript, servedScript } from '../configuration/served-scripts.js';
@@ -26,26 +29,49 @@ import type { MesosAccess } from '../../observe/services/mesos-access.js';
 import { unplannedChange } from './read-change.js';
 import { repairTask } from './repair-task.js';
 
-/** `change` is what the plan rolls out. A stage that does not roll it out is the rollback of that change. */
+/**
+ * `change` is what the plan rolls out. A stage that does not roll it out is the rollback of that change. `masters`: those
+ * that are not down.
+ */
 export function tasksBeforeRestarts(
   hosts: DcosHosts,
   access: MesosAccess,
   stage: Stage,
   change: NewConfiguration | null,
+  masters: readonly Address[],
 ): readonly Task[] {
   if (change === null) return [];
-  const { address } = hosts.cluster.bootstrap;
-  const task = (sentence: string, check: Work<TaskReading>, perform: Work<Outcome>): Task => ({
+  const { transport, cluster } = hosts;
+  if (newConfigurationOf(stage) !== null) {
+    const sentence = `generate the changed configuration on ${cluster.bootstrap.address}`;
+    return [
+      rollOutTask(hosts, stage, change, { sentence, check: checkNew, perform: generateNew }),
+      downloadTask(transport, stage.number, masters),
+    ];
+  }
+  const restore = unlessKept(transport, stage.number, masters, restoreTask(hosts, stage, change));
+  return rollingWorkOf(stage)?.servers.length === 0 ? [restore] : [restore, repairTask(hosts, access, stage)];
+}
+
+/** `stage` is the rollback of `change`. */
+export function restoreTask(hosts: DcosHosts, stage: Stage, change: NewConfiguration): Task {
+  const sentence = `serve the former configuration on ${hosts.cluster.bootstrap.address} again`;
+  return rollOutTask(hosts, stage, change, { sentence, check: checkFormer, perform: restoreFormer });
+}
+
+function rollOutTask(
+  hosts: DcosHosts,
+  stage: Stage,
+  change: NewConfiguration,
+  { sentence, check, perform }: { sentence: string; check: Work<TaskReading>; perform: Work<Outcome> },
+): Task {
+  return {
     id: configureId(stage.number),
     kind: 'configure',
     sentence,
     check: (context) => check(configurationJob(hosts, stage, context), change),
     perform: (context) => perform(configurationJob(hosts, stage, context), change),
-  });
-  if (newConfigurationOf(stage) !== null)
-    return [task(`generate the changed configuration on ${address}`, checkNew, generateNew)];
-  const restore = task(`serve the former configuration on ${address} again`, checkFormer, restoreFormer);
-  return rollingWorkOf(stage)?.servers.length === 0 ? [restore] : [restore, repairTask(hosts, access, stage)];
+  };
 }
 
 type Work<T> = (job: ConfigurationJob, change: NewConfiguration) => Promise<T>;

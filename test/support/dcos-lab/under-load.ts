@@ -1,0 +1,40 @@
+// Jobs on a DC/OS lab while the judge's client makes 500 writes a second.
+
+import { expect } from 'vitest';
+import { duration } from '../../../src/model/duration.js';
+import { readTrees, startLoad } from '../../../tools/judge/client.js';
+import { faultsOf, judge, pausedMs } from '../../../tools/judge/judge.js';
+import type { DcosLab } from './dcos-lab.js';
+import { inLab } from './hosts-lab.js';
+
+interface Masters {
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+}
+
+let loads = 0;
+
+/**
+ * Does the job, and checks that each of the masters `to` then serves every acknowledged write, and the same znodes as the
+ * others. Prints `| name | writes | longest pause | all pauses |`.
+ */
+export async function underLoad(
+  lab: DcosLab,
+  name: string,
+  { from, to }: Masters,
+  job: () => Promise<unknown>,
+): Promise<void> {
+  loads += 1;
+  const clientOf = (masters: readonly string[]) => ({
+    addresses: [...new Set(masters)].map((master) => `${master}:2181`),
+    root: `/judge-${loads}`,
+    enter: inLab(lab.home),
+  });
+  const load = await startLoad(clientOf([...from, ...to]));
+  await job().finally(load.stop);
+  const ledger = await load.stop();
+  const longestMs = Math.max(0, ...ledger.pauses.map(({ lengthMs }) => lengthMs));
+  const cells = [name, ledger.acknowledged.length, duration(longestMs), duration(pausedMs(ledger))];
+  process.stdout.write(`| ${cells.join(' | ')} |\n`);
+  expect(faultsOf(judge(ledger, await readTrees(clientOf(to))))).toEqual([]);
+}
