@@ -42,6 +42,11 @@ export interface ActionContext {
   readonly mayHaveRestarted?: boolean;
   /** Absent outside a run: an action then keeps the files of each disk that it empties. */
   readonly disks?: RunDisks | undefined;
+  /**
+   * Set if the server leads, and the election after its stop can stall. An action that starts the server again calls it after the
+   * stop, and before anything that can start it. Unless the result is null, the server stays stopped.
+   */
+  readonly awaitSuccessor?: (() => Promise<Exclude<Outcome, { kind: 'done' }> | null>) | undefined;
   readonly signal: AbortSignal;
   /** Whether the operator has requested a pause. An action that waits for a person then ends with an unknown outcome. */
   readonly pauseRequested?: () => boolean;
@@ -71,6 +76,8 @@ export interface Platform {
     questions?: HostQuestions,
   ): Promise<HostObservation | HostUnknown>;
   perform(action: Action, context: ActionContext): Promise<Outcome>;
+  /** Gives a server a new process, with the files that it has. Absent: no election on this platform can stall. */
+  readonly restartProcess?: (address: Address, signal: AbortSignal) => Promise<Outcome>;
   /**
    * The one examination of hosts: whether the members could start again and survive an election, why one does not serve, and
    * what the steps of a plan need. It changes no file and no node. Only a deep one takes longer than 30 s.

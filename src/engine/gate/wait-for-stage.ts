@@ -24,6 +24,7 @@ import {
   type RunState,
   stepInFlight,
 } from '../journal/run-state.js';
+import { canElectionStall } from '../observe/can-stall.js';
 import { conditionByPort, servingOf } from '../observe/cluster-snapshot.js';
 import { untouchedDown } from '../observe/idle-members.js';
 import { type ObservePorts, observeStage } from '../observe/observe-stage.js';
@@ -85,15 +86,21 @@ interface StageWait extends GateWait {
 /**
  * For how long a rollback waits for a leader before the step `next`. Example: the stage has stopped zk2, and zk3 runs but never
  * joins. Only the return of zk2 gives zk1 a quorum, so the rollback must go on without one. Its steps are proved from
- * that state too. A step that stops a server waits longer, because it would disturb an election that is only slow.
+ * that state too. A step that stops a server waits longer, because it would disturb an election that is only slow. So does
+ * the return of a former leader that the run holds, the only step that goes on without a leader outside a rollback.
  */
 export function leaderlessBefore(
   { settings, log }: Pick<ObservePorts, 'settings' | 'log'>,
   { servers }: StageState,
   next: PlannedStep | undefined,
 ): number | undefined {
-  if (next === undefined || !isRollback(log.state())) return undefined;
+  if (next === undefined) return undefined;
   const stopsServer = servers.some(({ address, running }) => running && address === next.host);
+  if (!isRollback(log.state())) {
+    const open = stepInFlight(log.state())?.step;
+    const isHeld = !stopsServer && open?.host === next.host && ['restart', 'update'].includes(open.kind);
+    return isHeld && canElectionStall(log.state()) ? settings.gateLimitMs / 2 : undefined;
+  }
   return stopsServer ? settings.gateLimitMs / 2 : joinGraceMs(settings);
 }
 

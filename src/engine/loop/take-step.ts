@@ -8,12 +8,14 @@ import { outputsOf } from '../contract/task.js';
 import type { RunEvent } from '../journal/events.js';
 import { nextStepId, type RunState } from '../journal/run-state.js';
 import type { LockStanding } from '../lock/held-lock.js';
+import { canElectionStall } from '../observe/can-stall.js';
 import { observeServices, servingOf } from '../observe/cluster-snapshot.js';
 import { untouchedDown } from '../observe/idle-members.js';
 import type { Run } from '../run/run.js';
 import { evidenceOf } from '../tasks/run-tasks.js';
 import { actionFor } from './action-for.js';
 import type { PassedGate, ProvedRound, StageLoop } from './observe-and-prove.js';
+import { endStalledElection, successorWait } from './stalled-election.js';
 import { stepShortcuts } from './step-shortcuts.js';
 import { runDisks } from '../run/run-disks.js';
 
@@ -76,20 +78,28 @@ async function performStep(
     ...(shortcuts && { shortcuts: shortcuts.kinds }),
   });
   check();
-  const outcome = await run.platform.perform(actionFor(step, stage, state, round.stageState), {
-    id: `${state.run}-${id}`,
-    run: state.run,
-    outputs: outputsOf(state),
-    ignored: run.ignored,
-    shortcuts,
-    instance,
-    mayHaveRestarted: round.stageState.leader !== null && untouchedDown(state).includes(step.host),
-    disks: runDisks(run, [...memory.served]),
-    signal,
-    pauseRequested: run.pauseRequested,
-    say: (text) => run.onTaskProgress?.({ kind: 'note', text }),
-    request: run.onRequest,
-  });
+  const ports = { ...run, signal };
+  const canStall = canElectionStall(state, round.gate.services);
+  const ahead = { step, stageState: round.stageState, canStall };
+  const earlier = state.stages.flatMap(({ steps }) => steps).at(-1)?.step;
+  const obstacle = await endStalledElection(ports, ahead, earlier);
+  const outcome =
+    obstacle ??
+    (await run.platform.perform(actionFor(step, stage, state, round.stageState), {
+      id: `${state.run}-${id}`,
+      run: state.run,
+      outputs: outputsOf(state),
+      ignored: run.ignored,
+      shortcuts,
+      instance,
+      mayHaveRestarted: round.stageState.leader !== null && untouchedDown(state).includes(step.host),
+      disks: runDisks(run, [...memory.served]),
+      awaitSuccessor: successorWait(ports, ahead),
+      signal,
+      pauseRequested: run.pauseRequested,
+      say: (text) => run.onTaskProgress?.({ kind: 'note', text }),
+      request: run.onRequest,
+    }));
   const lock = check() ? await run.lock.confirmQuickly() : null;
   if (lock?.kind === 'lost') return { kind: 'failed', failure: lock.failure };
   // An aborted action reports a failure, but its script can still have run to its end on the host.

@@ -10,6 +10,7 @@ import { observeSeed } from './observe/observe-seed.js';
 import { watchStart } from './observe/server-ended.js';
 import { removeSecondServer } from './actions/seed-beside.js';
 import { perform } from './actions/perform.js';
+import { restartProcess } from './actions/restart-process.js';
 import { newMembersReached } from './observe/new-members-reached.js';
 import type { Action } from '../../engine/contract/action.js';
 import { watchCaches } from './move/watch-caches.js';
@@ -49,6 +50,7 @@ export function zookeeperPlatform(
       caches.notice(action);
       return outcome;
     },
+    restartProcess: (address, signal) => restartProcess({ cluster, transport, signal }, address),
     examine: (request, signal) =>
       examineEnsemble({ cluster, transport, signal, readings }, request, observers, (address) =>
         observeWithSettings(address, signal),

@@ -6,6 +6,7 @@
 //
 // But an elected leader can lack the answers of a quorum, and then waits for `initLimit` (M.11 in docs/internals/joining-rules.md).
 // The answer of the former leader ends that wait. So the former leader also starts when the election takes too long.
+// On releases where that can lose writes, engine/loop/stalled-election.ts has the wait instead.
 
 import type { ClientReach } from '../../clients/zookeeper/access.js';
 import { observeService } from '../../clients/zookeeper/observe-service.js';

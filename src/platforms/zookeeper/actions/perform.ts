@@ -37,7 +37,7 @@ export function perform(
   hosts: ClusterHosts,
   action: Action,
   knownObservers: readonly ListedObserver[],
-  context: Pick<ActionContext, 'say' | 'pauseRequested' | 'disks'> = {},
+  context: Pick<ActionContext, 'say' | 'pauseRequested' | 'disks' | 'awaitSuccessor'> = {},
   freed = '',
 ): Promise<Outcome> {
   const onHost = <Variant extends Action>(
@@ -45,7 +45,10 @@ export function perform(
     variant: Variant,
   ): Promise<Outcome> =>
     withHost(hosts, variant, (host) =>
-      act({ hosts, host, knownObservers, freed, disks: context.disks }, variant),
+      act(
+        { hosts, host, knownObservers, freed, disks: context.disks, awaitSuccessor: context.awaitSuccessor },
+        variant,
+      ),
     );
   switch (action.kind) {
     case 'stop':

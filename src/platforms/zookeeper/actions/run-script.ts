@@ -2,7 +2,7 @@
 
 import { PassThrough } from 'node:stream';
 import type { ListedObserver } from '../../../engine/contract/observer.js';
-import type { Outcome } from '../../../engine/contract/platform.js';
+import type { ActionContext, Outcome } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
 import { shellFile, type ShellPart } from '../../../remote/shell-file.js';
 import type { CommandResult } from '../../../remote/transport.js';
@@ -34,9 +34,8 @@ const serviceFile = shellFile(new URL('../shell/service.sh', import.meta.url), [
   'enable_command',
   'disable_command',
   'boot_check',
-  'is_in_use',
-  'quorum_port',
-  'client_port',
+  'ports_in_use',
+  'stays_stopped',
 ]);
 const pidFileLibrary = shellFile(new URL('../shell/pid-file.sh', import.meta.url));
 const startContainerFile = shellFile(new URL('../containers/shell/start-container.sh', import.meta.url));
@@ -51,6 +50,7 @@ export interface ActionTarget {
   readonly freed?: string;
   /** Absent: no files are compared with the ensemble, so all are kept. */
   readonly disks?: RunDisks | undefined;
+  readonly awaitSuccessor?: ActionContext['awaitSuccessor'];
 }
 
 /** What `read_new_files` of files.sh reads from the standard input. */
@@ -67,7 +67,7 @@ export interface ScriptOptions {
   readonly newFiles?: NewFiles;
   /** Whether followers and clients can be connected when the script stops the server. Default: no. */
   readonly isInUse?: boolean;
-  /** The members that elect a new leader while `await_successor` of service.sh waits. Default: it does not wait. */
+  /** The members that elect a new leader while the script's server is stopped. Default: it starts again at once. */
   readonly successors?: readonly Address[] | undefined;
   /** The owners that new files and folders get. Default: the owner of the folder that contains them. */
   readonly ownership?: Ownership;
@@ -106,14 +106,30 @@ export async function awaitIdle(hosts: ClusterHosts, address: Address): Promise<
   return host && runScript({ hosts, host }, ':');
 }
 
+/**
+ * If the election can stall, the script of a leader runs twice: up to the stop, and again when another member leads. So neither
+ * a time limit nor a lost connection starts the server.
+ */
 async function execute(
   target: Omit<ActionTarget, 'knownObservers'>,
   script: ShellPart,
   options: ScriptOptions,
 ): Promise<ReturnType<typeof scriptOutcome>> {
-  const { host } = target;
-  const result = await send(target, hostScript(host, librariesFor(target, options), script), options);
-  return scriptOutcome(host, result);
+  const { host, awaitSuccessor } = target;
+  const run = async (given: ScriptOptions, staysStopped = false): ReturnType<typeof execute> => {
+    const text = hostScript(host, librariesFor(target, given, staysStopped), script);
+    return scriptOutcome(host, await send(target, text, given));
+  };
+  if (awaitSuccessor === undefined || options.successors === undefined) return run(options);
+  const stop = await run({ ...options, successors: undefined }, true);
+  if (stop.outcome.kind !== 'done') return stop;
+  const obstacle = await awaitSuccessor();
+  const rest =
+    obstacle === null
+      ? await run({ ...options, successors: undefined, isInUse: false })
+      : { outcome: obstacle };
+  const evidence = [...new Set([...stop.outcome.evidence, ...rest.outcome.evidence])];
+  return { ...rest, outcome: { ...rest.outcome, evidence } };
 }
 
 /** With `successors`, the standard input stays open until the server can start. */
@@ -135,10 +151,13 @@ async function send(
 }
 
 function librariesFor(
-  { host, freed = '' }: Pick<ActionTarget, 'host' | 'freed'>,
+  { host, freed = '', awaitSuccessor }: Pick<ActionTarget, 'host' | 'freed' | 'awaitSuccessor'>,
   { newFiles, isInUse = false, ownership }: ScriptOptions,
+  staysStopped: boolean,
 ): ShellPart {
   const { commands, ports } = host;
+  // A follower whose connection is closed drops the proposals that it has not read. To be behind is what stalls an election.
+  const portsInUse = awaitSuccessor === undefined ? [ports.quorumPort, ports.clientPort] : [ports.clientPort];
   return [
     serverLogLibrary(host),
     connectionsLibrary,
@@ -153,9 +172,8 @@ function librariesFor(
       enable_command: commands.enable,
       disable_command: commands.disable,
       boot_check: commands.isByHand === true ? commands.enabled : '',
-      is_in_use: isInUse,
-      quorum_port: ports.quorumPort,
-      client_port: ports.clientPort,
+      ports_in_use: isInUse ? portsInUse.join(' ') : '',
+      stays_stopped: staysStopped,
     }),
     keepOrDeleteLibrary,
     dataFile({ freed }),

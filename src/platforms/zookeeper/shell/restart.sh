@@ -122,7 +122,7 @@ if ! has_stamp; then
   real_configuration=$(readlink -f "$configuration")
   # Only a standalone server that has never had a client runs without files.
   if has_data || ! alive; then needs_data=yes; else needs_data=no; fi
-  stop_server
+  stop_for_restart
   # A rollback runs no command, but must not start a member whose files the command has removed.
   # An earlier attempt can have created the container again, so that this one has no command.
   if [ -n "$while_stopped" ] || [ -e "$data/succession.expected-files" ] || { [ -n "$restore_from" ] && may_lack_files; }; then

@@ -13,9 +13,8 @@
 : "${enable_command?}"
 : "${disable_command?}"
 : "${boot_check?}" # Fails if `enable` has found nothing that starts the server. Empty: it always has an effect.
-: "${is_in_use?}" # yes: followers and clients can be connected, and must notice a stop at once.
-: "${quorum_port?}"
-: "${client_port?}"
+: "${ports_in_use?}" # The ports whose connections end with a stop, so that followers and clients notice it at once.
+: "${stays_stopped?}" # yes: a script that restarts the server ends after the stop. It runs again when the server may start.
 
 # Writes the name of this subshell's process into `command_file`. `$$` would be the script.
 record_command() {
@@ -90,10 +89,17 @@ stop_server() {
   # A full disk must not prevent the stop.
   [ -z "$copy" ] || [ ! -s "$configuration" ] || keep_copy 2>/dev/null
   remove_stale_pid_files "$stop_command"
-  [ "$is_in_use" = no ] || close_at_end "$quorum_port" "$client_port"
+  # shellcheck disable=SC2086 # Each port becomes one argument.
+  [ -z "$ports_in_use" ] || close_at_end $ports_in_use
   run_command stop "$stop_command"
   ! alive || fail still-running "$pid"
   say did 'stopped'
+}
+
+# The stop in a restart. A package, a container or a reboot can start the server, so nothing of that may precede it.
+stop_for_restart() {
+  stop_server
+  [ "$stays_stopped" = no ] || exit 0
 }
 
 # Waits until the standard input ends, for at most 15 s. await-new-leader.ts keeps it open while the other members

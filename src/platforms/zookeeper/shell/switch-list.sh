@@ -14,6 +14,6 @@ fi
 
 write_configuration
 enable_server
-stop_server
+stop_for_restart
 await_successor
 start_server

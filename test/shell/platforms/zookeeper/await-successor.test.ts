@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { Outcome } from '../../../../src/engine/contract/platform.js';
 import { listening } from '../../../support/network/local-servers.js';
 import { actionContext } from '../../../support/zookeeper/action-context.js';
 import { fakePlatform, runningMember } from '../../../support/zookeeper/fake-host.js';
@@ -65,4 +66,45 @@ test('the other members are still watched while the clients look for the new lea
   Object.assign(successor, { answer: asLeader, asked: 0 });
   expect(await outcome).toMatchObject({ kind: 'done' });
   expect(successor.asked).toBeGreaterThan(2);
+});
+
+/** Restarts the leader 10.0.0.1 on a release whose election can stall. Returns what the host had when the engine was asked. */
+async function restartHeld(
+  kind: 'restart' | 'switch-list',
+  obstacle: Exclude<Outcome, { kind: 'done' }> | null,
+) {
+  const fake = fakePlatform();
+  const address = '10.0.0.1';
+  runningMember(fake, address);
+  const ran = join(fake.home(address), 'command-ran');
+  const look = () => ({ runs: existsSync(join(fake.home(address), 'run')), hasCommandRun: existsSync(ran) });
+  const asked: ReturnType<typeof look>[] = [];
+  const leader = { address, ensemble: fake.cluster.ensemble, isInUse: true, successors: ['10.0.0.2'] };
+  const outcome = await fake.platform.perform(
+    kind === 'restart'
+      ? { kind, ...leader, stamp: 'run/1', change: { kind: 'none' }, whileStopped: `touch "${ran}"` }
+      : { kind, ...leader, observers: 'unchanged', replicas: 'keep' },
+    {
+      ...actionContext(new AbortController().signal),
+      awaitSuccessor: async () => {
+        asked.push(look());
+        return obstacle;
+      },
+    },
+  );
+  return { asked, outcome: outcome.kind, ...look() };
+}
+
+describe.each(['restart', 'switch-list'] as const)('%s of a leader whose election can stall', (kind) => {
+  const asked = [{ runs: false, hasCommandRun: false }];
+
+  test('neither the server nor the command runs before another member leads', async () => {
+    const hasCommandRun = kind === 'restart';
+    expect(await restartHeld(kind, null)).toEqual({ asked, outcome: 'done', runs: true, hasCommandRun });
+  });
+
+  test('without a leader, the script has ended and the server stays stopped', async () => {
+    const end = await restartHeld(kind, { kind: 'unknown', reason: '', remedy: '', evidence: [] });
+    expect(end).toEqual({ asked, outcome: 'unknown', runs: false, hasCommandRun: false });
+  });
 });
