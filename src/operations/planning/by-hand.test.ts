@@ -140,6 +140,19 @@ test.each([
   expect((await checklistFor(more)).text).not.toMatch(line);
 });
 
+test.each([
+  [request.current, '10.0.0.3=10.0.0.4', ['1.3'], 'Way back from 1.1, 1.2 and 1.4'],
+  [five, '10.0.0.5=10.0.0.6', ['1.4', '1.5'], 'Way back from 1.1, 1.2, 1.3 and 1.6'],
+])(
+  'on DC/OS 1.10, no way back of %s begins while a server has outlived its leader',
+  async (current, pair, stale, title) => {
+    const { items } = (await checklistFor({ dcos: '1.10.11', current, replace: [pair] })).checklist;
+    expect(items.filter(({ wayBack }) => wayBack).map((item) => item.title)).toEqual([title]);
+    const warned = items.filter(({ notes }) => JSON.stringify(notes).includes('Start no master'));
+    expect(warned.map((item) => item.title.split(' ')[0])).toEqual(stale);
+  },
+);
+
 test('without shortcuts, none is printed, and an empty Mesos master still waits for the old ones', async () => {
   const { text, plan: planned } = await checklistFor({
     shortcuts: false,

@@ -30,8 +30,8 @@ const timing: SupervisedTiming = {
   installMs: 15_000,
   // An allowance, not measured: a real master downloads and unpacks about 1 GB.
   slowInstallMs: 120_000,
-  // An estimate: a script that stops or disables the units, and the observation after it.
-  stopMs: 5000,
+  // Measured with the lab's stand-ins: a script that stops the units, and the observation after it.
+  stopMs: 2000,
   // `holdMs` and `downMs` of `supervisedSettings`.
   holdMs: 10_000,
   leaderlessHoldMs: 120_000,
@@ -40,8 +40,11 @@ const timing: SupervisedTiming = {
   mesosFailoverMs: mesos.failoverMs,
 };
 
+/** An allowance for the gate after a stop, in which Mesos can elect a leader. */
+const slowStopMs = 3000;
+
 // The steps with their gates. The gate after a restart waits for the Mesos master, and then holds.
-const stopStepMs = timing.stopMs + timing.holdMs;
+const stopStepMs = timing.stopMs + slowStopMs + timing.holdMs;
 const restartStepMs = timing.asked.reportedMs + timing.dependent.startMs + timing.holdMs;
 const installStepMs = timing.installMs + timing.slowInstallMs + restartStepMs;
 

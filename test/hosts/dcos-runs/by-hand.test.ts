@@ -8,12 +8,15 @@ import { quote } from '../../../src/remote/quote.js';
 import { superuser } from '../../../tools/dcos-lab/lab/lab-folder.js';
 import { onHost } from '../../../tools/dcos-lab/lab/lab-process.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { bootstrapName } from '../../../tools/dcos-lab/machines/first-files.js';
 import { sweep } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { bootstrap, type DcosLab, type DcosLabOptions, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
+import { loseNamesWhileStopped } from '../../support/dcos-lab/dcos-trouble.js';
 import { innerProcess, startLabCommand } from '../../support/dcos-lab/hosts-lab.js';
 import { mesosHistory, overlaps } from '../../support/dcos-lab/mesos-history.js';
 import { keepingTasks } from '../../support/dcos-lab/mesos-tasks.js';
+import { underLoad } from '../../support/dcos-lab/under-load.js';
 
 const three = ['172.31.27.182', '172.31.27.57', '172.31.31.133'];
 const five = [...three, '172.31.31.150', '172.31.31.160'];
@@ -277,6 +280,31 @@ describe.skipIf(whyNoHosts() !== null)('the jobs of the runbook, by the checklis
     const lost = '172.31.27.57';
     await lab.order('kill', lost);
     await change(replaced, replaced.with(1, spares[1]), [lost]);
+  });
+});
+
+describe.skipIf(whyNoHosts() !== null)('a full stop on DC/OS 1.10.11, with a name in bootstrap_url', () => {
+  const to = three.with(2, spares[0]);
+  beforeAll(async () => {
+    variant = 'open';
+    const config = { bootstrap_url: `http://${bootstrapName}:80` };
+    await startLab({ version: '1.10.11', mesos: 'stand-in', spares: [spares[0]], config });
+    await loseNamesWhileStopped(lab, three);
+  });
+  afterAll(() => lab.end());
+
+  test('is given up while all masters are stopped', async () => {
+    const lines = await checklistFor(three, to);
+    const update = lines.findIndex(({ text }) => text.includes('update_master'));
+    await underLoad(lab, 'by hand, given up', { from: three, to: three }, async () => {
+      await follow(lines.slice(0, update), to);
+      for (const line of lines.filter(isUndo)) await passes(hostOf(line) ?? '', `BACK=yes; ${line.text}`);
+    });
+  });
+
+  test('replaces a master', async () => {
+    const lines = (await checklistFor(three, to)).filter((line) => !isUndo(line));
+    await underLoad(lab, 'by hand', { from: three, to }, () => follow(lines, to));
   });
 });
 

@@ -33,7 +33,7 @@ import { handFunctions } from './hand-functions.js';
 import { forwardSteps, type HandStep, isServing, isVoting } from './hand-steps.js';
 import { planAgainCommand } from './plan-again.js';
 import { checkCall, guardedLine, okCheck, stepCommands } from './step-commands.js';
-import { type StepsBack, stepsBack } from './steps-back.js';
+import { leavesStale, type StepsBack, stepsBack } from './steps-back.js';
 import { usualGate } from '../../../planner/shortcuts.js';
 
 /** What the commands depend on. `bootstrap` is null without a cluster file. */
@@ -70,7 +70,7 @@ export function dcosChecklist(site: DcosSite, plan: Plan): Checklist {
       startItem(site, plan, one),
       ...steps.flatMap((step, index) => [
         ...reinstallItems(stage, step),
-        stepItem(site, stage, step, index, noted),
+        stepItem(site, one, step, index, noted),
       ]),
       ...(settled.includes(one)
         ? itemsAfter(site, {
@@ -267,11 +267,12 @@ function reinstallItems({ from }: Stage, { id, kind, host }: HandStep): readonly
 
 function stepItem(
   site: DcosSite,
-  stage: Stage,
+  task: StageTask,
   step: HandStep,
   index: number,
   noted: readonly Address[],
 ): ChecklistItem {
+  const { stage } = task;
   const { id, kind, host, after } = step;
   const { reason, failureTolerance } = at(stage.steps, index);
   const { commands, checks } = stepCommands(stage, step, 'on', noted);
@@ -284,6 +285,8 @@ function stepItem(
     notes: compact([
       `Why: ${reason}.`,
       failureTolerance < 0 && 'ZooKeeper does not serve during this step. Do not pause.',
+      leavesStale(task, index + 1) &&
+        'Start no master before all have stopped, not even to give the stage up: acknowledged writes could be lost.',
     ]),
     commands,
     checks: canPass ? [...checks, okCheck(host, 'healthy')] : checks,

@@ -37,6 +37,7 @@ export function stepsBack(plan: Plan, task: StageTask): readonly StepsBack[] {
   if (predict(stageState).serving.length < stage.from.length) return [];
   const lists: StepsBack[] = [];
   for (const [index, step] of stage.steps.entries()) {
+    if (leavesStale(task, index + 1)) continue;
     const own = canUndo(stage, step) ? provedFrom(plan, task, index + 1) : null;
     if (own === null) break;
     const shared = merged(own, lists.at(-1)?.steps ?? []);
@@ -45,6 +46,17 @@ export function stepsBack(plan: Plan, task: StageTask): readonly StepsBack[] {
     if (step.kind === 'install') break;
   }
   return lists;
+}
+
+/**
+ * Whether a server runs after `count` steps that has outlived its leader, on a release that does not bear that. A start of
+ * another master would let it serve again, so the operator must first finish the stops.
+ */
+export function leavesStale({ stage, stageState }: StageTask, count: number): boolean {
+  const done = stage.steps.slice(0, count);
+  if (stageState.mustNotOutlive === undefined || at(done, count - 1).leader !== null) return false;
+  const { servers } = playSteps(stageState, done).end;
+  return servers.some(({ address, running }) => running && done.every(({ host }) => host !== address));
 }
 
 /** The rules for Mesos' log. Its model starts with equal replicas, so it does not cover a master that returns. */
