@@ -79,6 +79,8 @@ interface StageWait extends GateWait {
   /** The step after this gate, if there is one. */
   readonly next?: PlannedStep | undefined;
   readonly endsStage?: boolean;
+  /** See `StateReading`. Each question to them waits for its time limit, so a gate within an outage asks none. */
+  readonly stillGone?: readonly Address[] | undefined;
   /** After so many ms without a leader, the gate no longer expects one. Default: it does until its limit. */
   readonly leaderlessMs?: number | undefined;
 }
@@ -128,6 +130,8 @@ export function waitForStage(
   const seeds = seedsToAwait(state, stageState);
   const idle = (stageState.idle ?? []).map(({ address }) => address);
   const down = untouchedDown(state);
+  const isOutage = wait.holdMs === 0 && predict(stageState).serving.length === 0;
+  const unasked = isOutage ? (wait.stillGone ?? []) : [];
   const expectationAt: ExpectationAt = (leader, services, waitedMs) => {
     // A running server is not always able to join, for example after it has restarted by itself with the old
     // list. So after the time for a start and an election, the prediction starts from those that do serve.
@@ -144,7 +148,7 @@ export function waitForStage(
     const crashing = leader === null ? [] : down.filter((address) => services.get(address)?.mode === null);
     return {
       ...expectation,
-      stopped: expectation.stopped.filter((address) => !crashing.includes(address)),
+      stopped: expectation.stopped.filter((address) => ![...crashing, ...unasked].includes(address)),
       ...seeds,
       startedEmpty,
       ...(wait.elects === true ? { elects: true } : {}),

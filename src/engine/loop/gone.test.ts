@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { exampleTrial, host, versions } from '../../../test/support/run-model/model-plans.js';
 import { standing, standingAt, type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
 
@@ -45,6 +45,28 @@ describe('members whose machines are gone', () => {
     expect(trial.cluster.actions).toHaveLength(taken);
     trial.onRecord = () => undefined;
     expect(await trial.resume()).toEqual({ kind: 'finished' });
+  });
+
+  test('are asked once between two steps of an outage', async () => {
+    const trial = await exampleTrial(trials, 'two of five gone', '3.4.10');
+    const asked = vi.spyOn(trial.cluster.platform, 'observeService');
+    const counts: number[] = [];
+    trial.onRecord = (record) => {
+      if (record.kind === 'step-acted') asked.mockClear();
+      if (record.kind === 'step-done' && record.gate.leader === null)
+        counts.push(asked.mock.calls.filter(([address]) => address === host(5)).length);
+    };
+    expect(await trial.start()).toEqual({ kind: 'finished' });
+    expect(counts.slice(0, 3)).toEqual([1, 1, 1]);
+  });
+
+  test('stop the run if one returns during an outage', async () => {
+    const trial = await exampleTrial(trials, 'two of five gone', '3.4.10');
+    trial.onRecord = (record) => {
+      if (record.kind !== 'step-acted' || record.id !== '1.2') return;
+      comeBack(trial);
+    };
+    expect(await trial.start()).toMatchObject({ kind: 'stopped', failure: { code: 'unexpected-server' } });
   });
 
   test('stop the run if one returns', async () => {

@@ -104,7 +104,7 @@ export async function observeAndProve(run: Run, loop: StageLoop): Promise<Round>
   const [next] = [...idleSteps(stageState), ...likelySteps];
   const isDeferred = loop.defersStability && next === undefined && reading.unwritten.length === 0;
   const stableForMs = isDeferred || idleSteps(stageState).length > 0 ? 0 : holdBefore(run, stageState, next);
-  const gate = await waitAtGate(run, loop, stageState, next, stableForMs);
+  const gate = await waitAtGate(run, loop, reading, next, stableForMs);
   if (gate.kind === 'interrupted') return { kind: 'aborted' };
   if (gate.kind === 'failed') return explainFailedGate(run, loop, stageState, gate);
   const failure = wrongVersion(run.log.state(), stage, stageState, gate.services);
@@ -149,7 +149,7 @@ function hasIdleMemberJoined({ log }: Run, { idle = [] }: StageState, { services
 function waitAtGate(
   run: Run,
   { stage, memory, lastGateRun }: StageLoop,
-  stageState: StageState,
+  { stageState, stillGone }: KnownState,
   next: PlannedStep | undefined,
   stableForMs: number,
 ): Promise<GateResult> {
@@ -163,6 +163,7 @@ function waitAtGate(
     elects: (next?.elections ?? 0) > 0,
     next,
     endsStage: next === undefined,
+    stillGone,
     stuckMs: stuckLimitMs(run, stage, memory),
     leaderlessMs: leaderlessBefore(run, stageState, next),
   });

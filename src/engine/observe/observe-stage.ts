@@ -80,9 +80,14 @@ export async function observeStage(
     const undone = undoneStep(state, stage, snapshot);
     if (undone !== null) return refusedState(undone);
     const found = silentHost(toFence, snapshot) ?? readWithIdleMembers(state, context, snapshot, readState);
+    const stillGone = unasked?.filter((address) => snapshot.services.get(address)?.port !== 'open');
     const reading =
       found.kind === 'state'
-        ? { ...found, stageState: withReleaseRules(state, stage, found.stageState, snapshot.services) }
+        ? {
+            ...found,
+            stillGone,
+            stageState: withReleaseRules(state, stage, found.stageState, snapshot.services),
+          }
         : found;
     const limitMs = transientLimitMs(ports.settings, state, context, reading, snapshot);
     const leftMs = limitMs - (ports.elapsedMs() - startedAtMs);

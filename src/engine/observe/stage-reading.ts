@@ -66,6 +66,8 @@ export type StateReading =
       readonly loaded: readonly LoadedList[];
       /** The present instance of each host that has one. */
       readonly instances?: ReadonlyMap<Address, string>;
+      /** The machines that are declared gone, and whose client ports have just accepted no connection. */
+      readonly stillGone?: readonly Address[] | undefined;
     }
   | RefusedState;
 
