@@ -53,6 +53,8 @@ export interface Effect {
   readonly failureTolerance: number;
   /** Number of elections that clients notice. */
   readonly elections: number;
+  /** Whether the leader after the step is elected only when an earlier winner has given up, after `initLimit` (M.11). */
+  readonly stalls: boolean;
 }
 
 /**
@@ -203,19 +205,39 @@ export function stepEffect(
   const bit = 1 << step.server;
   if (step.kind === 'fence') {
     const after = { ...moment, fenced: moment.fenced | bit };
-    return { after, failureTolerance: failureTolerance(topology, moment, depth), elections: 0 };
+    return {
+      after,
+      failureTolerance: failureTolerance(topology, moment, depth),
+      elections: 0,
+      stalls: false,
+    };
   }
   const down = settle(topology, { ...moment, running: moment.running & ~bit });
   const downFailureTolerance = failureTolerance(topology, down.moment, depth);
   if (step.kind === 'stop')
-    return { after: down.moment, failureTolerance: downFailureTolerance, elections: down.elections };
+    return {
+      after: down.moment,
+      failureTolerance: downFailureTolerance,
+      elections: down.elections,
+      stalls: false,
+    };
   const kind = step.kind === 'restart' && topology.restarts ? 'update' : step.kind;
   const up = settle(topology, started(down.moment, kind, bit), bit);
   return {
     after: up.moment,
     failureTolerance: Math.min(downFailureTolerance, failureTolerance(topology, up.moment, depth)),
     elections: down.elections + up.elections,
+    stalls:
+      up.moment.leader >= 0 && down.stalled !== 0 && !completesQuorum(moment, step, down.stalled, up.moment),
   };
+}
+
+/**
+ * Whether a server that returns votes for the winner that waits, which then has its quorum. That is certain only for a
+ * follower of that winner. A former leader can have a longer log, and votes for itself.
+ */
+function completesQuorum(before: Moment, { server }: ServerStep, stalled: ServerSet, after: Moment): boolean {
+  return before.leader !== server && leaderOf(before) === stalled && after.leader === before.leader;
 }
 
 /** Running servers and their lists, in the form of `proof/zookeeper/election`. */
@@ -264,14 +286,24 @@ function settle(
   topology: Topology,
   moment: Moment,
   arrived: ServerSet = 0,
-): { readonly moment: Moment; readonly elections: number } {
+): { readonly moment: Moment; readonly elections: number; readonly stalled: ServerSet } {
   const voters = votersOf(topology, moment);
   const running = voters.holders.from | voters.holders.to;
   const staying = { leader: moment.leader, serving: moment.serving & running };
   const stays = (running & leaderOf(moment)) !== 0 && keepsLeading(topology, voters, staying);
-  if (stays) return { moment: withService(moment, join(topology, voters, staying, arrived)), elections: 0 };
+  if (stays)
+    return {
+      moment: withService(moment, join(topology, voters, staying, arrived)),
+      elections: 0,
+      stalled: 0,
+    };
   const election = elect(topology, voters);
-  return { moment: withService(moment, election), elections: election.leader < 0 ? 0 : election.rounds };
+  const { leader, rounds, stalled } = election;
+  return {
+    moment: withService(moment, election),
+    elections: leader < 0 ? 0 : rounds,
+    stalled: leader < 0 ? stalled : 0,
+  };
 }
 
 /** Serving members have every write, and only they. Without service there are no new writes. */

@@ -28,13 +28,14 @@ export function safestSteps(search: DetourSearch, start: Moment): Steps | null {
 }
 
 /**
- * A lenient order stops a voter while a member can't join. A detour avoids that, and wins unless it has more
- * outages.
+ * A lenient order stops a voter while a member can't join. It wins if that saves a stalled election. Where no strict order
+ * exists, a detour avoids it, and wins unless it has more outages.
  */
 function withoutStarts(search: DetourSearch, start: Moment): Steps | null {
   const strict = cheapestSteps(search, start, 'strict');
-  if (strict !== null) return strict;
+  if (strict !== null && stallsIn(strict) === 0) return strict;
   const lenient = cheapestSteps(search, start, 'lenient');
+  if (strict !== null) return stallsIn(lenient) < stallsIn(strict) ? lenient : strict;
   const detour = withOldLists(search, start);
   return outagesIn(detour) <= outagesIn(lenient) ? detour : lenient;
 }
@@ -69,6 +70,10 @@ function after(
   if (step === undefined) return null;
   const others = rest(step.effect.after);
   return others === null ? null : [step, ...others];
+}
+
+function stallsIn(steps: Steps | null): number {
+  return steps?.filter(({ effect }) => effect.stalls).length ?? Infinity;
 }
 
 function outagesIn(steps: Steps | null): number {

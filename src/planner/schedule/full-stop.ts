@@ -8,6 +8,12 @@ import { type Topology } from '../../proof/zookeeper/topology.js';
 import { isComplete, type AllowedStep } from './rules.js';
 import { leavesServerDown, type RestartStepKind } from '../../model/stage.js';
 
+/** The steps of a stage. Those from the index `fullStopFrom` on are a full stop, which is none if it is their number. */
+export interface Order {
+  readonly steps: readonly AllowedStep[];
+  readonly fullStopFrom: number;
+}
+
 /**
  * Stops the servers, the leader last. Fences the outgoing members. Starts the remaining ones with the new
  * list, each when its new id is free: every quorum of them has every write, and after a crash the order of

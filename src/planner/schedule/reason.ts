@@ -117,6 +117,8 @@ function updateReason({ topology, before, step, fullStop }: StepContext): string
     return `in ZooKeeper 3.4 the higher id opens each connection, so it must know the new member ${newMember} first`;
   }
   const next = step.effect.after.leader;
+  if (leads && next > step.server && (step.effect.after.serving & bit) === 0)
+    return `the leader is first: if it had the lowest id, a later election would stall`;
   if (leads && next >= 0 && (before.to & (1 << next)) !== 0) {
     return `the leader is next: ${nameOf(topology, 1 << next)} already has the new list and takes over`;
   }

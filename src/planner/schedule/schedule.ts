@@ -5,7 +5,7 @@ import { at } from '../../model/invariant.js';
 import { type Moment, momentOf, playSteps } from '../predict/predict.js';
 import { topologyOf } from '../../proof/zookeeper/topology.js';
 import { type DetourSearch, safestSteps } from './detours.js';
-import { fullStopSteps } from './full-stop.js';
+import { fullStopSteps, type Order } from './full-stop.js';
 import { reasonFor } from './reason.js';
 import { pendingSeeds } from './seeds.js';
 import { keyedReconfigure } from './reconfigure.js';
@@ -13,7 +13,8 @@ import { type ExcludedSteps, stepKey } from './search.js';
 import type { StageState } from '../stage-state.js';
 import type { PlannedAction, PlannedStep, KeyedSchedule } from './planned-step.js';
 import { isReconfigureState } from '../../proof/zookeeper/script.js';
-import { type Order, withoutStale } from './without-stale.js';
+import { withoutStale } from './without-stale.js';
+import { withoutStall } from './without-stall.js';
 import { withMove } from './move.js';
 
 /**
@@ -69,5 +70,5 @@ export function keyedSchedule(stageState: StageState, excluded: ExcludedSteps): 
 
 function usualOrder(search: DetourSearch, start: Moment, fullStop: boolean): Order | null {
   const steps = fullStop ? fullStopSteps(search.topology, start) : safestSteps(search, start);
-  return steps && { steps, fullStopFrom: fullStop ? 0 : steps.length };
+  return steps && (fullStop ? { steps, fullStopFrom: 0 } : withoutStall(search, start, steps));
 }

@@ -27,7 +27,7 @@ export function stepKey(moment: Moment, { kind, server }: ServerStep): string {
 
 /**
  * The cheapest allowed steps that complete the stage. Null when there are none. Costs compare in this order:
- * steps without service; time without a quorum of the dependent service; steps that tolerate no failure; elections;
+ * steps without service, of which a stall counts as several; time without a quorum of the dependent service; steps that tolerate no failure; elections;
  * lost failure tolerance, summed over the steps; number of steps; how late new members join; failovers of the dependent
  * service; distance from ascending ids. A step counts twice if it interrupts the last serving member that clients know.
  */
@@ -37,7 +37,7 @@ export function cheapestSteps(
   strictness: Strictness,
 ): readonly AllowedStep[] | null {
   const { topology, excluded } = search;
-  const first: Effect = { after: start, elections: 0, failureTolerance: 0 };
+  const first: Effect = { after: start, elections: 0, failureTolerance: 0, stalls: false };
   // A resumed run knows only what it observes. It must predict the same as this search.
   const mustBeObservable = strictness === 'strict' && isObservable(topology, first);
   const isUsable = (effect: Effect): boolean => !mustBeObservable || isObservable(topology, effect);
@@ -70,6 +70,9 @@ const limits = [
   ['disorder', 128],
 ] as const;
 
+/** A stall lasts `initLimit`, usually 20 s. Another step without service lasts about 3.5 s. */
+const outagesPerStall = 6;
+
 /** A part that is left out is 0. */
 type Cost = Readonly<Partial<Record<(typeof limits)[number][0], number>>>;
 
@@ -84,7 +87,7 @@ function stepCost({ topology, dependent, known }: StepSearch, before: Moment, st
   const bit = 1 << server;
   const leader = before.leader < 0 ? 0 : 1 << before.leader;
   return combined({
-    outages: failureTolerance < 0 ? 1 : 0,
+    outages: effect.stalls ? outagesPerStall : failureTolerance < 0 ? 1 : 0,
     withoutDependent: timeWithoutQuorum(topology, dependent, before, step),
     bare: failureTolerance === 0 ? 1 : 0,
     elections,

@@ -9,16 +9,10 @@ import type { Topology } from '../../proof/zookeeper/topology.js';
 import type { Moment } from '../predict/predict.js';
 import { staleAfter } from '../predict/stale.js';
 import type { StageState } from '../stage-state.js';
-import { awaitingStop, fullStopSteps } from './full-stop.js';
+import { awaitingStop, fullStopSteps, type Order } from './full-stop.js';
 import type { AllowedStep } from './rules.js';
 
 type Steps = readonly AllowedStep[];
-
-/** The steps of a stage. Those from the index `fullStopFrom` on are a full stop, which is none if it is their number. */
-export interface Order {
-  readonly steps: Steps;
-  readonly fullStopFrom: number;
-}
 
 /** `usual`: the order for other releases, or null if they have none. */
 export function withoutStale(

@@ -36,6 +36,8 @@ export const noService: Service = { leader: -1, serving: 0 };
 export interface Election extends Service {
   /** More than one if the first winner cannot be followed. */
   readonly rounds: number;
+  /** The winners that no quorum follows. They wait for `initLimit` (M.11). */
+  readonly stalled: ServerSet;
 }
 
 /**
@@ -50,13 +52,15 @@ export function elect(topology: Topology, voters: Voters): Election {
   const hearing = hearingOf(topology, voters);
   const running = runningOf(voters);
   const alone = membersOf(running).find((server) => hearing.size[server] === 1);
-  if (alone !== undefined) return { leader: alone, serving: 1 << alone, rounds: 1 };
+  if (alone !== undefined) return { leader: alone, serving: 1 << alone, rounds: 1, stalled: 0 };
   let looking = running;
+  let stalled = 0;
   for (let rounds = 1; ; rounds += 1) {
     const round = holdRound(hearing, voters, looking);
-    if (round.leader >= 0) return { ...join(topology, voters, round), rounds };
-    if (round.waiting === 0) return { ...noService, rounds };
+    if (round.leader >= 0) return { ...join(topology, voters, round), rounds, stalled };
+    if (round.waiting === 0) return { ...noService, rounds, stalled };
     looking &= ~round.waiting;
+    stalled |= filterSet(round.waiting, (server) => round.votes[server] === server);
   }
 }
 
@@ -65,7 +69,7 @@ function holdRound(
   hearing: Hearing,
   voters: Voters,
   looking: ServerSet,
-): Service & { readonly waiting: ServerSet } {
+): Service & { readonly waiting: ServerSet; readonly votes: readonly number[] } {
   const votes = settledVotes(hearing, voters, looking);
   let waiting = 0;
   for (const leader of membersOf(looking).filter((server) => votes[server] === server)) {
@@ -78,10 +82,10 @@ function holdRound(
       (server) => server === leader || (has(at(hearing.finds, server), leader) && decides(server)),
     );
     if (isQuorumFor(hearing, leader, serving & countedAtStart(hearing, leader)))
-      return { leader, serving, waiting: 0 };
+      return { leader, serving, waiting: 0, votes };
     waiting |= serving;
   }
-  return { ...noService, waiting };
+  return { ...noService, waiting, votes };
 }
 
 /** The vote of each server after all have exchanged votes. */
