@@ -21,7 +21,8 @@ describe.skipIf(whyNoHosts() !== null)('three masters with real Mesos and tasks'
   let lab: DcosLab;
   beforeAll(async () => {
     lab = await dcosLab({
-      version: '1.10.11',
+      // Before 1.11.6, all masters would stop at once.
+      version: '1.11.6',
       variant: 'open',
       profile: 'centos7',
       mesos: 'real',

@@ -44,8 +44,8 @@ async function finish(...command: readonly string[]): Promise<readonly string[]>
 }
 
 /** `kill -9` at the first record of the journal that begins with `begins`. */
-async function killAt(begins: string, ...change: readonly string[]): Promise<void> {
-  const command = ['apply', ...change, ...agreed, '--cluster', lab.clusterFile];
+async function killAt(begins: string, ...options: readonly string[]): Promise<void> {
+  const command = ['apply', ...options, ...agreed, '--cluster', lab.clusterFile];
   const program = [process.execPath, killedCommand, JSON.stringify({ begins })];
   const end = await startLabCommand(lab.home, 'run', '--', ...program, ...command).end;
   expect(end.out, end.err).toContain(begins);
@@ -67,11 +67,11 @@ async function change(name: string, to: readonly string[], job: () => Promise<un
   masters = to;
 }
 
+const serves = (master: string): string => `echo srvr | curl -s -m 3 telnet://${master}:2181 | grep -q Mode`;
+
 /** The web server of the bootstrap node stays down until all masters serve again. */
 async function withoutBootstrapNode(job: () => Promise<unknown>): Promise<void> {
   await lab.on(bootstrap, 'systemctl stop nginx');
-  const serves = (master: string): string =>
-    `echo srvr | curl -s -m 3 telnet://${master}:2181 | grep -q Mode`;
   const areBack = lab.on(
     bootstrap,
     `for i in $(seq 240); do ${masters.map(serves).join(' && ')} && break; sleep 1; done; systemctl start nginx`,

@@ -58,12 +58,11 @@ describe.skipIf(lacking !== null)('a replacement on DC/OS 1.9.10 is rolled back'
     return Number(await lab.on(bootstrap, 'ls /root/dcos/genconf/serve/upgrade | wc -l'));
   }
 
-  /** `generated`: how often the generator runs. */
-  async function rollBack(name: string, newMember: string, generated: number): Promise<void> {
+  async function rollBack(name: string, newMember: string): Promise<void> {
     const served = await generations();
     const end = await lab.cli('rollback', '--output', 'json');
     expect(end.status, end.err).toBe(0);
-    expect(await generations()).toBe(served + generated);
+    expect(await generations()).toBe(served);
     expect(await lab.on(bootstrap, 'cat /root/dcos/genconf/config.yaml')).toBe(config);
     expect(await lab.on(bootstrap, 'cat /root/dcos/genconf/serve/dcos_install.sh')).toContain(
       before[0]?.trim(),
@@ -98,8 +97,7 @@ describe.skipIf(lacking !== null)('a replacement on DC/OS 1.9.10 is rolled back'
       const end = await command.end;
       expect(end.status, end.err).toBe(4);
       expect(await packages()).not.toEqual(before);
-      // No master was updated, so no script for the way back exists yet.
-      await rollBack('rolled back after a pause', newMembers[0], 1);
+      await rollBack('rolled back after a pause', newMembers[0]);
     }),
   );
 
@@ -110,9 +108,9 @@ describe.skipIf(lacking !== null)('a replacement on DC/OS 1.9.10 is rolled back'
       const command = await replaceUntilUpgrade(newMembers[1], masters[0]);
       process.kill(innerProcess(command), 'SIGKILL');
       await command.end;
-      // The generator is broken now. The existing script for the way back is still served.
+      // The generator is broken now. The masters have kept their scripts for the way back.
       await lab.on(bootstrap, 'echo exit 1 > /root/dcos/dcos_generate_config.ee.sh');
-      await rollBack('rolled back after a kill in the last upgrade', newMembers[1], 0);
+      await rollBack('rolled back after a kill in the last upgrade', newMembers[1]);
     }),
   );
 });

@@ -78,16 +78,17 @@ export async function editGenconf(
   };
 }
 
+const dropIn = (unit: string, key: string, nameServer: string): string =>
+  `mkdir -p /etc/systemd/system/${unit}.service.d && cat >/etc/systemd/system/${unit}.service.d/names.conf <<'END'
+[Service]
+${key}=/bin/sh -c "echo nameserver ${nameServer} >/etc/resolv.conf"
+END`;
+
 /**
  * As on DC/OS, whose name servers are services on each node: a host resolves no name from the end of its Exhibitor until its
  * services have started again.
  */
 export async function loseNamesWhileStopped(lab: DcosLab, hosts: readonly string[]): Promise<void> {
-  const dropIn = (unit: string, key: string, nameServer: string): string =>
-    `mkdir -p /etc/systemd/system/${unit}.service.d && cat >/etc/systemd/system/${unit}.service.d/names.conf <<'END'
-[Service]
-${key}=/bin/sh -c "echo nameserver ${nameServer} >/etc/resolv.conf"
-END`;
   const script = [
     dropIn('dcos-exhibitor', 'ExecStopPost', '127.0.0.1'),
     dropIn('dcos-mesos-master', 'ExecStartPost', bootstrap),

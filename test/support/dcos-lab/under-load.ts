@@ -31,7 +31,11 @@ export async function underLoad(
     enter: inLab(lab.home),
   });
   const load = await startLoad(clientOf([...from, ...to]));
-  await job().finally(load.stop);
+  try {
+    await job();
+  } finally {
+    await load.stop();
+  }
   const ledger = await load.stop();
   const longestMs = Math.max(0, ...ledger.pauses.map(({ lengthMs }) => lengthMs));
   const cells = [name, ledger.acknowledged.length, duration(longestMs), duration(pausedMs(ledger))];

@@ -67,16 +67,15 @@ metrics_of() {
 # A stopped master has no name server, so a node also gets the packages now, and a second call needs no network.
 fetch() (
   [ -s dcos_node_upgrade.sh ] && grep -sqxF "${URL:-} $1" dcos_node_upgrade.for && return
-  rm -f dcos_node_upgrade.for
-  curl -fsS -m 60 -o dcos_node_upgrade.sh "${URL:-}" || refuse "STOP: can't download URL" || return
-  package=$(grep -o 'dcos-config--setup_[0-9a-f]*' dcos_node_upgrade.sh | head -n 1)
+  curl -fsS -m 60 -o dcos_node_upgrade.new "${URL:-}" || refuse "STOP: can't download URL" || return
+  package=$(grep -o 'dcos-config--setup_[0-9a-f]*' dcos_node_upgrade.new | head -n 1)
   curl -fsS -m 60 "${URL%/upgrade/*}/packages/dcos-config/$package.tar.xz" |
     tar -xJO --wildcards '*etc/exhibitor' | grep -qxF "EXHIBITOR_STATICENSEMBLE=$1" ||
     refuse "STOP: URL gives no script for the masters $1" || return
   [ ! -e /opt/mesosphere/active ] || sudo /opt/mesosphere/bin/dcos-shell pkgpanda fetch \
     "--repository-url=${URL%/upgrade/*}" "$package" "dcos-metadata--${package#*--}" >/dev/null ||
     refuse "STOP: can't download $package" || return
-  echo "$URL $1" >dcos_node_upgrade.for
+  mv -f dcos_node_upgrade.new dcos_node_upgrade.sh && echo "$URL $1" >dcos_node_upgrade.for
 )
 
 # stage NUMBER OLD NEW: the server lists are written as `1:10.0.0.1,2:10.0.0.2`.
