@@ -40,6 +40,7 @@ import {
   requestFaults,
   rollingChangeFinding,
 } from './findings/request-findings.js';
+import { mixedReleaseObstacles } from './findings/release-findings.js';
 import { withHandoverFinding } from './client-impact.js';
 import { halfDoneFindings, halfDoneStages, noOrderFinding } from './half-done.js';
 import { singleMasterReason } from './findings/single-master.js';
@@ -119,6 +120,7 @@ function planFor(request: PlanRequest, change: Change): PlanResult {
   }
   const forbidden = [
     ...blockers(request, goal.value),
+    ...mixedReleaseObstacles(request, target),
     ...reconfigureObstacles(request, goal.value),
     ...moveObstacles(request),
     ...resizeObstacles(request),

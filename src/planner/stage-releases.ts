@@ -4,11 +4,11 @@ import { compareVersions } from '../model/change/upgrade.js';
 import { familyOf, type ZooKeeperFamily } from '../model/family.js';
 import { type FoundHazard, hazardIn, needsRemedy } from '../model/releases.js';
 import type { ByList } from '../proof/zookeeper/topology.js';
-import type { Plan } from './plan.js';
+import type { Plan, Stage } from './plan.js';
 import type { PlanRequest } from './request.js';
 import type { StageState } from './stage-state.js';
 import { factsOf } from './work/rolling.js';
-import type { StageWork } from './work/stage-work.js';
+import { type StageWork, upgradesIn } from './work/stage-work.js';
 
 /**
  * The releases that the servers run before a change, `zookeeper` first. If no server has the family of `zookeeper`, the
@@ -29,6 +29,19 @@ export function plannedReleases({
   otherReleases = [],
 }: Pick<Plan, 'zookeeper' | 'otherReleases'>): readonly string[] {
   return [zookeeper, ...otherReleases];
+}
+
+/** The releases that the servers run at some time of the plan: the present ones, and the targets of an upgrade. */
+export function releasesInPlan(plan: Plan): readonly string[] {
+  return [...plannedReleases(plan), ...upgradesIn(plan.stages).map(({ versions }) => versions.to)];
+}
+
+/** The hazard for which stages of a plan stop all servers. */
+export function hazardOfFullStops(stages: readonly Stage[]): FoundHazard | undefined {
+  return hazardIn(
+    stages.flatMap(({ fullStopFor }) => fullStopFor ?? []),
+    'full-stop',
+  );
 }
 
 /** The releases that a server can run before its step in a stage, and after it. Only an upgrade makes a difference. */

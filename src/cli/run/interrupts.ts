@@ -21,7 +21,7 @@ export function operatorInterrupts(): Interrupts {
   const onInterrupt = (): void => {
     presses += 1;
     if (presses === 1) {
-      note?.('Pausing after the current step. Press Ctrl-C again to stop at once.');
+      note?.('Pausing after the current step, but not during an outage. Press Ctrl-C again to stop at once.');
       return;
     }
     note?.('Stopping at once.');

@@ -72,9 +72,9 @@ export class RunningWriteProbe {
 
   /**
    * Starts the clients, which rotate over `addresses`. Resolves with the first acknowledged write, but after 5 s at the latest:
-   * a write probe must also start during an outage. Rejects when the ledger can't be opened.
+   * a write probe must also start during an outage. It does not wait during a known one. Rejects when the ledger can't be opened.
    */
-  async start(addresses: readonly string[]): Promise<void> {
+  async start(addresses: readonly string[], during?: 'outage'): Promise<void> {
     invariant(this.#ledger === undefined, 'a write probe is started once');
     const { root, ledgerFile, clients } = this.#options;
     this.#addresses = addresses;
@@ -96,7 +96,7 @@ export class RunningWriteProbe {
       // A verified write can be deleted before its own client reads it back.
       if (entry.kind !== 'missing' || this.#pending.has(entry)) this.#record(entry);
     };
-    const firstWrite = this.#nextWrite();
+    const firstWrite = during === 'outage' ? undefined : this.#nextWrite();
     this.#clients = Array.from(
       { length: clients },
       (_, client) =>

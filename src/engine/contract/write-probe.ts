@@ -15,8 +15,8 @@ export interface WriteProbe {
    * can have verified and deleted them. Call it before `start`.
    */
   forgetEarlier(): Promise<void>;
-  /** Connects its clients, which rotate over `addresses`. */
-  start(addresses: readonly Address[]): Promise<void>;
+  /** Connects its clients, which rotate over `addresses`. Waits briefly for the first write, but not during an `outage`. */
+  start(addresses: readonly Address[], during?: 'outage'): Promise<void>;
   /** From now on the probe's clients connect to these addresses. */
   moveTo(addresses: readonly Address[]): void;
   /** Writes only often enough to notice an outage, while the run changes nothing. */

@@ -12,7 +12,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   'not-as-planned': {
     meaning: 'The live cluster is not the one that the plan was made for. Nothing was changed.',
     cause:
-      'Other members, a version with other joining rules, no serving quorum, or servers with `reconfigEnabled=true` under a plan by restarts (or the reverse).',
+      'Other members, a release that needs other steps, no serving quorum, or servers with `reconfigEnabled=true` under a plan by restarts (or the reverse).',
     responsible: 'operator',
     evidence: 'One line per server: role, zxid, version.',
     remedy: ['Make the plan again from the live cluster: `succession plan --cluster FILE …`.'],
@@ -183,7 +183,8 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   },
   'no-schedule': {
     meaning: 'No order of steps from the observed state keeps the rules.',
-    cause: 'Members that the rest of the stage needs are missing.',
+    cause:
+      'Members that the rest of the stage needs are missing, or the release needs a stop of all servers that the plan does not have.',
     responsible: 'cluster',
     evidence: 'Which servers serve, and which list each one holds.',
     remedy: [

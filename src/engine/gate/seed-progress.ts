@@ -2,11 +2,14 @@
 // no server list. A server reports nothing on its client port until its copy is complete, so the progress
 // comes from its host.
 
+import { compareVersions } from '../../model/change/upgrade.js';
 import { duration } from '../../model/duration.js';
 import type { Address } from '../../model/ensemble.js';
 import { isOlder } from '../../model/family.js';
 import { acceptsConnections } from '../../model/member-condition.js';
 import type { ServiceObservation } from '../../model/server-report.js';
+import { formatList } from '../../model/wording.js';
+import { spansGenerations } from '../../planner/stage-releases.js';
 import type { Condition, Expectation } from '../contract/expectation.js';
 import type { Failure } from '../contract/failure.js';
 import type { LeaderConnection, SeedObservation } from '../contract/observation.js';
@@ -205,27 +208,38 @@ export function seeded(open: readonly Address[], services: Services, tracks: See
 }
 
 /**
- * The condition that no seed runs an older ZooKeeper than the leader. An older version can lack features that
- * the data need, and can join by other rules than the plan assumes. A newer version is accepted as an
- * upgrade.
+ * The condition that each seed runs a release that fits the members. One that is older than all of theirs can lack features
+ * that the data need. A newer one is accepted as an upgrade, but not from 3.4, whose members would join by other rules.
  */
-export function seedVersions(
-  seeds: readonly Address[],
-  services: Services,
-  leader: ServiceObservation | null,
-): Condition {
-  const usual = leader?.version ?? null;
-  const older = seeds.filter((address) => {
-    const own = services.get(address)?.version ?? null;
-    return own !== null && usual !== null && isOlder(own, usual);
-  });
-  const about = { code: 'seed-version', label: 'no older ZooKeeper', about: older };
-  if (older.length === 0) return { ...about, state: 'pass', seen: 'none', failureCode: null };
-  const lines = older.map(
-    (address) =>
-      `${address} has ZooKeeper ${services.get(address)?.version}, and the leader ${usual}: install ${usual} there and stop its server`,
+export function seedVersions(seeds: readonly Address[], services: Services): Condition {
+  const releases = [...services].flatMap(([address, { version }]) =>
+    seeds.includes(address) ? [] : (version ?? []),
   );
-  return { ...about, state: 'alarm', seen: lines.join('; '), failureCode: 'seed-failed' };
+  const [oldest] = releases.toSorted(compareVersions);
+  const faults = seeds.flatMap((address) => {
+    const own = services.get(address)?.version ?? null;
+    if (own === null || oldest === undefined) return [];
+    const seen = `${address} has ZooKeeper ${own}, and the members ${formatList([...new Set(releases)])}`;
+    const remedy = `install ${oldest} there and stop its server`;
+    if (isOlder(own, oldest)) return { address, line: `${seen}: ${remedy}` };
+    if (!spansGenerations([own, oldest]) || spansGenerations(releases)) return [];
+    return {
+      address,
+      line: `${seen}, which join by other rules: ${remedy}, or roll back and first upgrade the members with --upgrade-to ${own}`,
+    };
+  });
+  const about = {
+    code: 'seed-version',
+    label: 'a fitting ZooKeeper',
+    about: faults.map(({ address }) => address),
+  };
+  if (faults.length === 0) return { ...about, state: 'pass', seen: 'all', failureCode: null };
+  return {
+    ...about,
+    state: 'alarm',
+    seen: faults.map(({ line }) => line).join('; '),
+    failureCode: 'seed-failed',
+  };
 }
 
 function failureOf(track: SeedTrack | undefined): string | null {

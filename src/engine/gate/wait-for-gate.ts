@@ -333,14 +333,11 @@ function stuckIn({ platformConditions, atMs }: GateSample, { stuck }: GateState)
 }
 
 function conditionsOf(sample: GateSample, digests: DigestTracks): readonly Condition[] {
-  const { expectation, services, leader, copies, writes, platformConditions } = sample;
+  const { expectation, services, copies, writes, platformConditions } = sample;
   const ofSeeds =
     expectation.seeds === undefined
       ? []
-      : [
-          seeded(seedsWithoutData(sample), services, copies),
-          seedVersions(expectation.seeds, services, leader),
-        ];
+      : [seeded(seedsWithoutData(sample), services, copies), seedVersions(expectation.seeds, services)];
   return [...judge(expectation, services, writes, digests), ...ofSeeds, ...platformConditions];
 }
 

@@ -275,6 +275,15 @@ export function stepsTakenIn(state: RunState, stage: Stage): readonly StepState[
   return begunStage(state, stage)?.steps ?? [];
 }
 
+/** Whether the last step that the run has begun leaves the ensemble without a leader, by its prediction. */
+export function endsInOutage({ stages }: RunState): boolean {
+  const last = stages.flatMap(({ steps }) => steps).at(-1);
+  return (
+    last !== undefined &&
+    (last.step.serving.length === 0 || (last.done === null && last.step.failureTolerance < 0))
+  );
+}
+
 /** Whether the gate before the first step of `stage` has passed. */
 export function hasBegun(state: RunState, stage: Stage): boolean {
   return begunStage(state, stage) !== undefined;

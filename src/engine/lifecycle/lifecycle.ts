@@ -7,10 +7,11 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { addressesIn } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import type { Plan } from '../../planner/plan.js';
 import type { ApprovalScope } from '../contract/approvals.js';
-import type { ClusterLock, LockHolder } from '../contract/cluster-lock.js';
+import type { ClusterLock, LockHolder, Unanswered } from '../contract/cluster-lock.js';
 import { doTasks } from '../tasks/run-tasks.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
@@ -41,10 +42,12 @@ import {
   type RunWithState,
   unmark,
 } from '../journal/run-folder.js';
+import { observeServices } from '../observe/cluster-snapshot.js';
 import { lockFolder } from '../lock/process-lock.js';
 import { applyRecord, foldJournal } from '../journal/fold-journal.js';
 import {
   areWritesVerified,
+  endsInOutage,
   hasChangedCluster,
   isOver,
   isRollback,
@@ -409,7 +412,7 @@ async function retakeLock(
   const holder = holderOf(ports, before.run);
   // A process can also die between the release of the lock and its last record. It has then verified all writes.
   const mayBeFree = isForced || mark === 'none' || areWritesVerified(before);
-  const taken = await takeLock(ports, holder, mayBeFree);
+  const taken = (await lastingOutage(ports, before)) ?? (await takeLock(ports, holder, mayBeFree));
   if (taken.kind === 'held') return { kind: 'locked', by: taken.by };
   if (taken.kind === 'free') return { kind: 'refused', failure: released(before.run, before.clusterFile) };
   if (taken.kind === 'unknown') {
@@ -432,6 +435,17 @@ async function retakeLock(
       await log.append({ kind: 'members-given-up', schema: 'succession.journal/2', by, ...givenUp });
     return work({ ...ports, lock, log });
   });
+}
+
+/** The lock is a znode. A client would wait 20 s for the servers that the run itself has stopped, and that only it starts. */
+async function lastingOutage({ platform, signal }: RunPorts, state: RunState): Promise<Unanswered | null> {
+  if (!endsInOutage(state)) return null;
+  const addresses = state.plan.stages.flatMap(({ from, ensemble }) => addressesIn(from, ensemble));
+  const services = await observeServices(platform, [...new Set(addresses)], signal);
+  const isDown = [...services.values()].every(
+    ({ mode, isStatusUnknown }) => mode === null && isStatusUnknown !== true,
+  );
+  return isDown ? { kind: 'unknown', reason: 'no server serves' } : null;
 }
 
 export async function withJournalClosed(

@@ -82,9 +82,12 @@ export async function planRollback(ports: RollbackPorts, state: RunState): Promi
     .filter((address) => idOf(lastSafeEnsemble(state), address) !== undefined);
   if (missing.length + lost.length === 0) return { kind: 'nothing-to-undo' };
   const finished = undoStage(state, 'finished');
-  return finished === null
-    ? { kind: 'refused', failure: onlyForward(state, [...missing, ...lost], services) }
-    : { kind: 'stage', stage: finished, copies: [] };
+  if (finished !== null) return { kind: 'stage', stage: finished, copies: [] };
+  const isInFullStop = last?.fullStop === true && state.stages.at(-1)?.endedAt === null;
+  return {
+    kind: 'refused',
+    failure: isInFullStop ? fullStopMustEnd(state) : onlyForward(state, [...missing, ...lost], services),
+  };
 }
 
 /**
@@ -126,6 +129,19 @@ async function membersNotServing(
     if (missing.length === 0 || leftMs <= 0 || signal.aborted) return { missing, services };
     await sleep(settings.pollMs, signal);
   }
+}
+
+/** The run itself has stopped the missing members, so they need neither a repair nor a recovery. */
+function fullStopMustEnd(state: RunState): Failure {
+  return {
+    code: 'no-schedule',
+    responsible: 'operator',
+    message: 'no rollback: this stage can’t be undone, and its stop of all servers has begun',
+    seen: [],
+    expected: 'every member serves',
+    next: [],
+    commands: [commandToResume(state)],
+  };
 }
 
 /** A member is missing, and no earlier ensemble can return: after a rebuild, or when the agents know the new masters. */

@@ -116,6 +116,14 @@ test.each<[string, Partial<Situation>, object]>([
   ],
 
   ['a pause comes before the next step', { interruption: 'pause' }, paused('between two steps')],
+  [
+    'a pause waits for the end of an outage',
+    {
+      round: proved([stop], { gate: { evidence: { leader: null }, services: new Map() } }),
+      interruption: 'pause',
+    },
+    taken,
+  ],
   ['a stop at once comes before the next step', { interruption: 'abort' }, paused('at once')],
   ['an aborted observation pauses', { round: { kind: 'aborted' }, interruption: 'abort' }, paused('at once')],
 

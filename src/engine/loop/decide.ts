@@ -79,10 +79,12 @@ function decideOnStep(situation: Situation, round: ProvedRound): Decision {
   const { step, gate } = round;
   if (round.isQuietTimeDue) return { kind: 'quiet-time' };
   if (step === null) return { kind: 'finish-stage', epoch: gate.evidence.epoch };
-  if (interruption !== 'none') return { kind: 'end', end: pausedBy(interruption) };
+  // Without a leader, only a further step can bring the service back.
+  const isOutage = gate.evidence.leader === null;
+  if (interruption === 'abort' || (interruption === 'pause' && !isOutage))
+    return { kind: 'end', end: pausedBy(interruption) };
   const failure =
-    // Without a leader, only a further step can bring the service back.
-    (gate.evidence.leader === null ? null : spentBudget(situation)) ??
+    (isOutage ? null : spentBudget(situation)) ??
     endlessRepetition(state, stage, step) ??
     unplannedOutage(state, stage, step, round) ??
     downgradeStepObstacle(state, stage, step, gate.services);

@@ -11,6 +11,7 @@ import { writing } from '../journal/journal.js';
 import {
   areWritesVerified,
   currentStage,
+  endsInOutage,
   hasStageEnded,
   type RunState,
   stepInFlight,
@@ -67,7 +68,10 @@ function commandNote(state: RunState): string {
 
 async function runAndVerify(run: Run, memory: Memory): Promise<RunEnd> {
   try {
-    await writing(() => run.writeProbe.start(addressesIn(run.log.state().plan.from)));
+    const state = run.log.state();
+    await writing(() =>
+      run.writeProbe.start(addressesIn(state.plan.from), endsInOutage(state) ? 'outage' : undefined),
+    );
     const end = await runStages(run, memory);
     if (end.kind !== 'finished') return end;
   } finally {

@@ -42,21 +42,27 @@ test('a new member that copies no data stops the run while every member serves; 
   expectEnd(trial, trial.plan.from);
 });
 
-test('a new member with an older ZooKeeper stops the run while every member serves', async () => {
-  const trial = await replacement('3.8.0');
-  const { servers, platform } = trial.cluster;
-  const simulated = { ...platform };
-  Object.assign(platform, {
-    observeService: async (...about: Parameters<typeof platform.observeService>) => {
-      const seen = await simulated.observeService(...about);
-      return seen.address === newMember && seen.version !== null ? { ...seen, version: '3.4.6' } : seen;
-    },
-  });
-  const end = await trial.start();
-  expect(end).toMatchObject({ kind: 'stopped', failure: { code: 'seed-failed' } });
-  expect(JSON.stringify(end)).toContain('install 3.8.0 there');
-  expect(servers.serving).toHaveLength(3);
-});
+test.each([
+  ['3.8.0', '3.4.6', 'install 3.8.0 there'],
+  ['3.4.14', '3.8.0', '--upgrade-to 3.8.0'],
+])(
+  'among members of %s, a new one of %s stops the run while every member serves',
+  async (usual, version, remedy) => {
+    const trial = await replacement(usual);
+    const { servers, platform } = trial.cluster;
+    const simulated = { ...platform };
+    Object.assign(platform, {
+      observeService: async (...about: Parameters<typeof platform.observeService>) => {
+        const seen = await simulated.observeService(...about);
+        return seen.address === newMember && seen.version !== null ? { ...seen, version } : seen;
+      },
+    });
+    const end = await trial.start();
+    expect(end).toMatchObject({ kind: 'stopped', failure: { code: 'seed-failed' } });
+    expect(JSON.stringify(end)).toContain(remedy);
+    expect(servers.serving).toHaveLength(3);
+  },
+);
 
 test('a long copy is not cut off; one that stops ends the run when the limit of a gate has passed', async () => {
   const trial = await replacement('3.8.0');

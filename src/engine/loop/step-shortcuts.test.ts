@@ -12,7 +12,11 @@ const lost = host(30);
 const all: readonly Shortcut[] = ['early-start', 'leader-node', 'unreachable-route'];
 
 /** The shortcuts of each step of a plan that replaces the lost id 3. Id 5 leads ZooKeeper, and id 1 leads Mesos. */
-function shortcutsByStep(shortcuts: readonly Shortcut[] | undefined, other: Partial<PlanRequest> = {}) {
+function shortcutsByStep(
+  shortcuts: readonly Shortcut[] | undefined,
+  other: Partial<PlanRequest> = {},
+  dependentLeader = host(10),
+) {
   const plan = planFrom({
     ...dcosRequest,
     current: sortedEnsemble([10, 20, 30, 40, 50].map(host)),
@@ -29,7 +33,7 @@ function shortcutsByStep(shortcuts: readonly Shortcut[] | undefined, other: Part
   return Object.fromEntries(
     stage.steps.map((step, index) => {
       const before = playSteps(stageState, stage.steps.slice(0, index)).end;
-      return [step.host, stepShortcuts(plan, stage, { ...before, dependentLeader: host(10) }, step)];
+      return [step.host, stepShortcuts(plan, stage, { ...before, dependentLeader }, step)];
     }),
   );
 }
@@ -68,5 +72,10 @@ test('from three to five, the plain early start waits until all five serve', () 
   expect(Object.entries(steps).filter(([, found]) => found?.kinds.includes('early-start'))).toMatchObject([
     [host(50), { updated: { before: [], after: old }, waitsForOthers: true }],
   ]);
-  expect(steps[host(10)]).toMatchObject({ kinds: ['leader-node'], quorum: 3 });
+  // The quorum of Mesos grows when the first master has the new list.
+  expect(steps[host(10)]).toMatchObject({ kinds: ['leader-node'], quorum: 2 });
+  expect(shortcutsByStep(all, growth, host(30))[host(30)]).toMatchObject({
+    kinds: ['leader-node'],
+    quorum: 3,
+  });
 });

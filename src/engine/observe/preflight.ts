@@ -10,12 +10,13 @@ import {
   sameEnsemble,
 } from '../../model/ensemble.js';
 import { familyOf, type ZooKeeperFamily } from '../../model/family.js';
-import { hazardIn } from '../../model/releases.js';
+import { hazardIn, needsRemedy } from '../../model/releases.js';
 import { acceptsConnections } from '../../model/member-condition.js';
 import { serverReports } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
+import { plannedReleases } from '../../planner/stage-releases.js';
 import { rulesOf, startedBy } from '../../planner/stage-state.js';
 import { changesRunningList } from '../../planner/verify/check-plan.js';
 import {
@@ -220,17 +221,25 @@ interface PlanStart {
   readonly family: ZooKeeperFamily;
 }
 
-/** Refuses servers with a version for which the proof of the plan is not valid. */
-function unfitVersion({ plan, stage, family }: PlanStart, snapshot: ClusterSnapshot): Failure | null {
+/**
+ * Refuses servers with a version for which the proof of the plan is not valid. A plan from the running ensemble knows the
+ * releases of all servers, so the remedy also holds where they differ.
+ */
+function unfitVersion({ plan, stage }: PlanStart, snapshot: ClusterSnapshot): Failure | null {
   const versions = [...snapshot.services.values()].flatMap(({ version }) => version ?? []);
   const isUpgrade = restartFactsOf(stage).versions !== null;
-  const foreign = isUpgrade ? undefined : versions.find((version) => familyOf(version) !== family);
+  const planned = plannedReleases(plan);
+  const needsOtherSteps = (version: string): boolean =>
+    plan.expected.elections > 0 && needsRemedy([version], 'full-stop') && !needsRemedy(planned, 'full-stop');
+  const isForeign = (version: string): boolean =>
+    !planned.some((release) => familyOf(release) === familyOf(version)) || needsOtherSteps(version);
+  const foreign = isUpgrade ? undefined : versions.find(isForeign);
   if (foreign !== undefined) {
     return notAsPlanned(
-      `the servers run ZooKeeper ${foreign}. The plan is for ${plan.zookeeper}, which has other joining rules`,
+      `the servers run ZooKeeper ${foreign}. The plan is for ${formatList(planned)}, which can need other steps`,
       snapshot,
-      `ZooKeeper ${plan.zookeeper}`,
-      [`make the plan again with --zookeeper ${foreign}`],
+      `ZooKeeper ${formatList(planned)}`,
+      ['make the plan again from the running ensemble, without --zookeeper'],
     );
   }
   const faulty = changesRunningList(plan) ? hazardIn(versions, 'full-stop-for-list')?.release : undefined;

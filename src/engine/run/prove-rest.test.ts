@@ -57,7 +57,12 @@ describe('the rest of a stage with a host that starts again from an empty disk',
   test('starts with the stop of that host', () => {
     const rest = prove(halfGrown({}, { reseeds }));
     const steps = rest.kind === 'proved' ? rest.steps.map(({ kind, host }) => `${kind} ${host}`) : [];
-    expect(steps.slice(0, 2)).toEqual([`stop ${first}`, `install ${first}`]);
+    expect(steps.slice(0, 4)).toEqual([
+      `stop ${first}`,
+      `stop ${third}`,
+      `update ${third}`,
+      `install ${first}`,
+    ]);
   });
 
   test('has no order if that host could not join again', () => {

@@ -1,5 +1,6 @@
 // Observes a live cluster: members, leader and versions.
 
+import { compareVersions } from '../../model/change/upgrade.js';
 import { isServerRunning } from '../../engine/contract/observation.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import {
@@ -244,7 +245,7 @@ export function planningFacts(
     idPolicy: cluster.idPolicy,
     current: cluster.ensemble,
     leader: leaders.length === 1 ? (leaders[0] ?? null) : null,
-    zookeeper: versions[0] ?? cluster.zookeeperVersion,
+    zookeeper: versions.toSorted(compareVersions)[0] ?? cluster.zookeeperVersion,
     reconfigure: reconfigurableHost(snapshot) !== null,
     fixedLists: [...snapshot.hosts.values()].flatMap((host) =>
       host.kind === 'observed' && host.hasFixedList === true ? [host.address] : [],

@@ -1,6 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { dcosRequest, edits, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import {
+  dcosRequest,
+  edits,
+  zookeeperRequest,
+  upgradeRequest,
+} from '../../../test/support/run-model/plan-request.js';
 import { shortcutsOfUnknownCluster } from '../../platforms/dcos/actions/shortcuts/allowed.js';
 import { ensembleOf, sortedEnsemble } from '../../model/ensemble.js';
 import { lastingConnectionString } from '../../planner/client-impact.js';
@@ -133,7 +138,21 @@ test('a plan that was proved without faults promises nothing about a failure', (
   const text = (faults: number): string =>
     summaryLines(planFor({ ...request, faults }), plainPalette, { columns: 80 }).join('\n');
   expect(text(0)).toMatch(/^Safe only if nothing fails.*\nProved only without faults: .* lost writes/);
-  expect(text(1)).toMatch(/^Safe: .*\nProved for 1 fault .* no acknowledged write is lost/);
+  expect(text(1)).toMatch(/^Safe: .*\nProved for 1 fault .* no step provokes a known loss/);
+});
+
+test.each([
+  ['3.4.6', '3.4.6', 'A crash still can, by a bug of ZooKeeper 3.4.6'],
+  ['3.4.10', '3.4.10', 'all servers stop, because ZooKeeper 3.4.10'],
+  ['3.8.6', '3.9.4', 'A crash still can, by a bug of ZooKeeper 3.8.6'],
+  ['3.9.3', '3.9.3', 'but ZooKeeper 3.9.3 can lose writes'],
+  ['3.9.4', '3.9.4', 'no acknowledged write is lost'],
+])('a plan from %s to %s claims only what holds there', (from, to, claim) => {
+  const restart = { kind: 'restart', members: [], work: {} } as const;
+  const plan = planFor({ ...upgradeRequest(from, to), ...(from === to && { change: restart }) });
+  const text = summaryLines(plan, plainPalette, { columns: 200 }).join('\n');
+  expect(text).toContain(claim);
+  expect(text.includes('no acknowledged write is lost')).toBe(from === '3.9.4');
 });
 
 test('a plan for members that do not respond is not called safe', () => {

@@ -76,7 +76,7 @@ export function risksOf(plan: Plan): readonly Risk[] {
     ...(usualTasks === null ? [] : [tasksRisk]),
     {
       what: 'An acknowledged write is lost',
-      tool: 'The proof excludes this within its faults. A client writes during the whole run; at the end, the run looks up every acknowledged write on every member.',
+      tool: 'No step provokes a known loss. Before ZooKeeper 3.9.4, a crash still can. A client writes during the whole run, and the run looks up its writes on every member and compares the members’ data.',
       people: 'Keep every disk, also of removed members, until the report says that no write is lost.',
       codes: ['lost-writes'],
     },

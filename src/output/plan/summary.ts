@@ -24,6 +24,8 @@ import { newConfigurationOf } from '../../planner/work/stage-work.js';
 import { shortcutSentences } from './shortcut-wording.js';
 import { sizeNote } from './size-wording.js';
 import { shortTimeSentences } from './move-wording.js';
+import { hazardIn, hazardWords } from '../../model/releases.js';
+import { hazardOfFullStops, releasesInPlan } from '../../planner/stage-releases.js';
 import { handoverRules } from '../../planner/client-impact.js';
 
 export interface SummaryContext {
@@ -154,23 +156,34 @@ function verdict({ proof }: Plan, assumesHealth: boolean): Span {
   return assumesHealth ? span('warn', 'Safe only if all members are healthy') : span('good', 'Safe');
 }
 
-function proofSentence({ proof }: Plan): string {
+/** The proof is about a ZooKeeper without bugs. So it says more for a release without a known loss. */
+function proofSentence(plan: Plan): string {
+  const { proof } = plan;
   if (proof.verdict === 'safe' && proof.faults === 0)
     return 'Proved only without faults: a server that fails can cause lost writes.';
   const faults = `${faultWords(proof.faults)} in each stage`;
-  return proof.verdict === 'safe'
+  if (proof.verdict !== 'safe')
+    return `For ${faults}, no rule is broken in ${countWords(proof.states, 'state')}. There are more.`;
+  const releases = releasesInPlan(plan);
+  const unavoidable = hazardIn(releases, 'avoid');
+  if (unavoidable?.losesWrites === true) return `Proved for ${faults}, but ${hazardWords(unavoidable)}.`;
+  const afterCrash = hazardIn(releases, 'advise');
+  return afterCrash === undefined
     ? `Proved for ${faults}, at any moment: no acknowledged write is lost.`
-    : `For ${faults}, no rule is broken in ${countWords(proof.states, 'state')}. There are more.`;
+    : `Proved for ${faults}: no step provokes a known loss of writes. A crash still can, by a bug of ZooKeeper ${afterCrash.release}.`;
 }
 
 /** What the steps do to the service, the worst first. */
 function serviceSentences(plan: Plan): readonly Inline[] {
   const { steps, stopped, fragile, least } = stepsByTolerance(plan);
   if (steps.length === 0) return ['No voting member restarts.'];
+  const hazard = hazardOfFullStops(plan.stages);
+  const outage =
+    hazard === undefined
+      ? `clients can’t write during ${partOf(stopped, steps)}`
+      : `all servers stop, because ${hazardWords(hazard)}`;
   return [
-    ...(stopped.length > 0
-      ? [[span('bad', 'Outage'), `: clients can’t write during ${partOf(stopped, steps)}.`]]
-      : []),
+    ...(stopped.length > 0 ? [[span('bad', 'Outage'), `: ${outage}.`]] : []),
     ...(fragile.length > 0
       ? [
           [

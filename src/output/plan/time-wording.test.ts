@@ -64,15 +64,6 @@ test.each(Object.entries(views))('the %s names the wait of a leader without a qu
   expect(view({ ...plain, expected: { ...plain.expected, elections: 0 } })).not.toContain('initLimit');
 });
 
-test.each(Object.entries(views))('the %s says which versions can then lose writes', (_, view) => {
-  const affected = ['3.5.10', '3.6.3', '3.7.2', '3.8.4', '3.8', '3.9.1'];
-  const others = ['3.4.14', '3.5.9', '3.6.2', '3.8.5', '3.8.10', '3.9.2', '3.9.10', '3.10.0'];
-  const named = [...affected, ...others].filter((zookeeper) =>
-    view({ ...plain, zookeeper }).includes('ZOOKEEPER-4685'),
-  );
-  expect(named).toEqual(affected);
-});
-
 const summary = (shown: typeof plan, agentCount?: number): string =>
   summaryLines(shown, plainPalette, agentCount === undefined ? {} : { agentCount })
     .join(' ')

@@ -1,6 +1,5 @@
 // Words for the times without writes and without a leading Mesos master, and for the soak, the same in every view of a plan.
 
-import { needsRemedy } from '../../model/releases.js';
 import { countWords, secondsWords } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -20,14 +19,11 @@ export function longestWriteGapNote(plan: Plan): string {
 }
 
 /** The risk of a leader that never serves (M.11 in docs/internals/joining-rules.md). Empty without an election. */
-export function failedElectionSentences({ expected, syncTimeMs, zookeeper }: Plan): readonly string[] {
+export function failedElectionSentences({ expected, syncTimeMs }: Plan): readonly string[] {
   if (expected.elections === 0) return [];
   const limit = 'initLimit × tickTime';
   const time = syncTimeMs === undefined ? limit : `${gapTime(syncTimeMs)} (${limit})`;
-  const loss = needsRemedy([zookeeper], 'hold')
-    ? ` ZooKeeper ${zookeeper} can then lose the last writes (ZOOKEEPER-4685), which the proof does not cover.`
-    : '';
-  return [`Rarely, an elected leader gets no quorum, and writes pause for another ${time}.${loss}`];
+  return [`Rarely, an elected leader gets no quorum, and writes pause for another ${time}.`];
 }
 
 /** How long Mesos has no leader. `short`: an item of a list, with the expected case only. Empty if the plan has no such figure. */

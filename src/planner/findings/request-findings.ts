@@ -15,11 +15,12 @@ import {
   type Member,
 } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
-import { needsRemedy } from '../../model/releases.js';
+import { hazardIn, needsRemedy } from '../../model/releases.js';
 import type { Fault } from '../../model/fault.js';
 import { maxSpares, sizeAllowed } from '../route/search-space.js';
 import type { PlanRequest } from '../request.js';
 import type { Finding } from '../plan.js';
+import { requestedReleases } from '../stage-releases.js';
 import { traitsOf } from '../platform-traits.js';
 import { settingObstacles, settingRemarks } from './setting-findings.js';
 
@@ -129,14 +130,14 @@ function* spareFaults({ current, spares }: PlanRequest, target: Ensemble): Itera
 
 /** Reasons why no plan is possible for a well-formed request. */
 export function* blockers(request: PlanRequest, { target, observers }: Goal): Iterable<Finding> {
-  const { current, zookeeper, reconfigure, quorumKerberos, observers: present = [], down = [] } = request;
+  const { current, reconfigure, quorumKerberos, observers: present = [], down = [] } = request;
   const lost = [...new Set(down)];
   const missing = quorumOf(current.length) - (current.length - lost.length);
   const changesLists =
     (reconfigure === true && !sameEnsemble(current, target)) ||
     // Members must restart to accept an observer.
     (quorumKerberos === true && missingFrom(present, observers).length > 0);
-  if (changesLists && needsRemedy([zookeeper], 'full-stop-for-list'))
+  if (changesLists && needsRemedy(requestedReleases(request), 'full-stop-for-list'))
     yield rollingChangeFinding(request, reconfigure === true);
   // In a half-done change, new members have votes too. The schedule finds out whether these suffice.
   if (missing > 0 && request.halfDone === undefined)
@@ -171,8 +172,9 @@ function lostQuorumRemedy({ down = [], gone = [], change, platform }: PlanReques
  * Running servers of this version can't get another list. `reconfigures`: the ensemble manages its list, so
  * no full stop changes it.
  */
-export function rollingChangeFinding({ zookeeper, platform }: PlanRequest, reconfigures = false): Finding {
-  const { capabilities, title } = traitsOf(platform);
+export function rollingChangeFinding(request: PlanRequest, reconfigures = false): Finding {
+  const { capabilities, title } = traitsOf(request.platform);
+  const zookeeper = hazardIn(requestedReleases(request), 'full-stop-for-list')?.release ?? request.zookeeper;
   const fullStop = reconfigures
     ? ' Or set reconfigEnabled=false in every zoo.cfg, restart the servers one at a time, the leader last, and plan with --allow-outage.'
     : '';

@@ -1,9 +1,10 @@
 // Findings about steps that tolerate no failure or interrupt the service.
 
 import { isIpAddress } from '../../model/address.js';
-import { hazardIn, hazardWords } from '../../model/releases.js';
+import { hazardWords } from '../../model/releases.js';
 import { shellWord } from '../../model/shell-word.js';
 import { formatList, secondsWords } from '../../model/wording.js';
+import { hazardOfFullStops } from '../stage-releases.js';
 import type { Finding, Stage, Step } from '../plan.js';
 import { type Address, quorumOf } from '../../model/ensemble.js';
 import type { ZooKeeperFamily } from '../../model/family.js';
@@ -24,10 +25,7 @@ export function* stepFindings(
     .filter((stage) => toleratedFailures(stage) >= 2)
     .flatMap((stage) => stage.steps.filter((step) => step.failureTolerance === 0));
   const stops = stages.filter((stage) => stage.fullStop).map((stage) => `stage ${stage.number}`);
-  const hazard = hazardIn(
-    stages.flatMap(({ fullStopFor }) => fullStopFor ?? []),
-    'full-stop',
-  );
+  const hazard = hazardOfFullStops(stages);
   if (stops.length > 0)
     yield {
       rule: 'full-stop',

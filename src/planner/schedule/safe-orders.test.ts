@@ -13,6 +13,7 @@ import type { Plan, Step } from '../plan.js';
 import type { StageState } from '../stage-state.js';
 import { topologyOf } from '../../proof/zookeeper/topology.js';
 import { momentOf, playSteps, stepEffect } from '../predict/predict.js';
+import { makePlan } from '../plan-change.js';
 import { checkPlan } from '../verify/check-plan.js';
 import { staleRefutation } from '../verify/stale-refutation.js';
 import { prepareStages, proveStage, type StageTask } from '../verify/verify-plan.js';
@@ -133,6 +134,23 @@ describe.each(['3.4.8', '3.4.14', '3.8.0'])('on %s', (zookeeper) => {
     const plan = planOf(zookeeper, job, size, leader, platform === 'dcos' ? dcosRequest : zookeeperRequest);
     for (const { stage, stageState } of tasksOf(plan)) expect(stallsIn(stageState, stage.steps)).toEqual([]);
   });
+});
+
+test('among members of 3.4 and a later release, only a change of members needs the upgrade first', () => {
+  const versions = new Map([1, 2, 3].map((id) => [zk(id), id === 1 ? '3.5.10' : '3.4.14']));
+  const request = { ...zookeeperRequest, zookeeper: '3.4.14', versions, current: members(3), leader: zk(2) };
+  expect(makePlan({ ...request, change: edits({ add: [zk(4)] }) })).toMatchObject({
+    kind: 'unreachable',
+    plan: {
+      findings: {
+        0: { rule: 'mixed-releases', remedy: expect.stringContaining('--upgrade-to 3.5.10') as string },
+      },
+    },
+  });
+  const restart = { kind: 'restart', members: [], work: {} } as const;
+  const upgrade = { ...restart, upgradeTo: ['3.5.10'], work: { whileStopped: 'install {version}' } };
+  for (const change of [upgrade, restart, edits({ rebuild: [zk(3)] })])
+    expect(planFrom({ ...request, change }).proof.verdict).toBe('safe');
 });
 
 describe('growth on 3.4', () => {

@@ -32,7 +32,10 @@ export function forbidden(servers: SimulatedServers, action: Action, stage: Stag
     !isSeed(host.process) &&
     action.kind !== 'seed-beside';
   const isIdle = serving.length > 0 && !serving.includes(action.address);
-  if (!takesDown || isIdle || stage.fullStop) return null;
+  // A rollback has no planned steps, and a stored plan can be older than the rule for these releases.
+  const mustNotOutlive = ['3.4.10', '3.4.11', '3.5.3'].includes(host.version ?? servers.version);
+  const mayStopAll = stage.fullStop || (action.kind === 'stop' && mustNotOutlive);
+  if (!takesDown || isIdle || mayStopAll) return null;
   const missing = membersToServe(servers, stage).find(
     (address) =>
       address !== action.address &&

@@ -23,7 +23,7 @@ export function zookeeperWriteProbe(reach: ClientReach, place: WriteProbePlace):
   const writeProbe = new RunningWriteProbe({ ...place, ...reach, root: `${writesNode(reach)}/${place.run}` });
   return {
     forgetEarlier: () => forgetPending(place.ledgerFile, Date.now()),
-    start: (addresses) => writeProbe.start(addresses),
+    start: (addresses, during) => writeProbe.start(addresses, during),
     moveTo: (addresses) => writeProbe.moveTo(addresses),
     rest: () => writeProbe.rest(),
     wake: () => writeProbe.wake(),
