@@ -24,10 +24,11 @@ function report(address: string, role: Role): ServiceObservation {
   };
 }
 
+const unused = (): never => expect.unreachable();
+
 /** zk1 is stopped. `rolesAt` has the others at each time of a constructed clock. `hanging` can't be restarted. */
 function election(rolesAt: (nowMs: number) => Roles, hanging?: string) {
   const seen = { nowMs: 0, restarted: [] as string[] };
-  const unused = (): never => expect.unreachable();
   const platform: Platform = {
     observeService: async (address) => report(address, rolesAt(seen.nowMs)[address] ?? 'stopped'),
     restartProcess: async (address): Promise<Outcome> => {
@@ -130,3 +131,19 @@ test.each([
     expect(seen.restarted).toEqual(restarted);
   },
 );
+
+test('of five, a stopped follower also starts only after the running voters have restarted', async () => {
+  const { ports, seen } = election(() => ({ ...stalled, zk4: 'electing' }));
+  const { step, stageState, canStall } = restartOf(5, null);
+  const servers = stageState.servers.map((server) => ({
+    ...server,
+    running: !['zk1', 'zk5'].includes(server.address),
+  }));
+  const ahead = {
+    step: { ...step, kind: 'start', host: 'zk5' },
+    stageState: { leader: null, servers },
+    canStall,
+  } as const;
+  expect(await endStalledElection(ports, ahead, { failureTolerance: 0 })).toBeNull();
+  expect(seen.restarted).toEqual(['zk2', 'zk3', 'zk4']);
+});

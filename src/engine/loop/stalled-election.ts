@@ -4,6 +4,10 @@
 // `syncLimit`, zk3 votes again, with the new epoch and its old zxid. If zk1 starts now, it elects zk3, and drops the writes that
 // zk3 lacks. So zk1 stays stopped until another member serves as the leader. If none will, the others restart first: a new
 // process votes with the end of its log.
+//
+// Five voters need no other rule. A quorum of those that took part in the election has each acknowledged write, so they may elect
+// again among themselves. But any voter with the former epoch would elect one that is behind. So no step starts a voter during a
+// stall, whether it has led or not. A voter that returns by itself at that moment is a crash, which we can't prevent.
 
 import type { Address } from '../../model/ensemble.js';
 import { leavesServerDown } from '../../model/stage.js';
