@@ -2,8 +2,10 @@
 
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 import { type ClusterStatus, statusSchema } from '../../src/output/status/status-schema.js';
+import { readTrees, startLoad } from '../../tools/judge/client.js';
+import { faultsOf, judge, pausedMs } from '../../tools/judge/judge.js';
 import { KubernetesLab, type Rights } from '../../tools/kubernetes-lab/lab.js';
 import { type CommandEnd, follow, killedCommand, type RunningCommand } from './commands/command.js';
 
@@ -62,6 +64,10 @@ export async function installRelease(
     expectStatus(end, 0);
     return end.out;
   };
+  const target = (length: number) => ({
+    addresses: Array.from({ length }, (_, n) => `zk-${n}.zk-headless.${namespace}.svc.cluster.local:2181`),
+    enter: lab.asClient,
+  });
   const release = {
     home,
     kubeconfig,
@@ -81,6 +87,16 @@ export async function installRelease(
       node([killedCommand, JSON.stringify(point), ...args]),
     helm: (changed: object, ...options: string[]) => lab.helm(namespace, changed, ...options),
     writer: (members = 3, judged = members, clients = 1) => lab.writer(namespace, members, judged, clients),
+    /** The judge's load through the first `members` pods. The result ends it, and gives the faults in the trees of `judged` pods. */
+    load: async (members = 3) => {
+      const load = await startLoad(target(members));
+      onTestFinished(async () => void (await load.stop()));
+      return async (judged = members) => {
+        const ledger = await load.stop();
+        console.log(`${ledger.acknowledged.length} writes, ${pausedMs(ledger)} ms without one`);
+        return faultsOf(judge(ledger, await readTrees(target(judged))));
+      };
+    },
     write: (path: string, count: number, pods = all, bytes = 100) =>
       kazoo(['write', path, String(count), String(bytes)], pods),
     deleteAll: (path: string) => kazoo(['delete', path], all),
@@ -113,6 +129,7 @@ export async function installRelease(
       await kubectl('wait', '--for=condition=Ready', 'pod', '--selector=app=zk', '--timeout=120s');
     },
     follower: async () => `zk-${(await release.modes()).indexOf('follower')}`,
+    leader: async (pods?: string[]) => `zk-${(await release.modes(pods)).indexOf('leader')}`,
     /** Nothing differs from Helm's manifest, and nothing of a run is left. */
     expectAsInstalled: async () => {
       const manifest = await lab.admin(['helm', 'get', 'manifest', 'zk', '-n', namespace]);

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import * as z from 'zod';
+import { findDistribution } from '../../src/lab/processes/zookeeper-distribution.js';
 
 const here = import.meta.dirname;
 
@@ -69,6 +70,18 @@ export class KubernetesLab {
   /** Starts a script of this folder. */
   spawn(script: string, args: readonly string[], cwd: string = this.folder): ChildProcess {
     return spawn(join(here, script), args, { cwd, env: this.#environment });
+  }
+
+  /** Makes the image for the chart's value `release`. Debian's jars would not run without their manifest's paths. */
+  async addRelease(release: string): Promise<void> {
+    const found = await findDistribution(release, { environment: process.env, debianJars: this.folder });
+    if (found.kind === 'missing') throw new Error(found.what);
+    await output(this.spawn('release-image.sh', [release, ...found.distribution.classPath.split(':')]));
+  }
+
+  /** The words before a command that must reach the pods by their names. */
+  get asClient(): readonly string[] {
+    return ['env', `KUBE_STATE=${join(this.folder, 'state')}`, join(here, 'client.sh')];
   }
 
   /** As the administrator of the cluster. Rejects if the command fails. */

@@ -1,5 +1,6 @@
 replicas: 3
 listed: 0 # members in the server list; 0: as many as replicas
+release: '' # of ZooKeeper, such as 3.8.0; release-image.sh makes its image
 updateStrategy: RollingUpdate
 podManagementPolicy: Parallel
 publishNotReadyAddresses: true

@@ -34,7 +34,7 @@ spec:
         - {name: exporter, image: localhost/pause:test, imagePullPolicy: Never}
         {{- end }}
         - name: zookeeper
-          image: localhost/zookeeper:test
+          image: localhost/zookeeper{{ with .Values.release }}-{{ . }}{{ end }}:test
           imagePullPolicy: Never
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           env:
