@@ -1,6 +1,6 @@
 // The port between the engine and a kind of cluster: observations of hosts, and actions on them.
 
-import type { Address } from '../../model/ensemble.js';
+import type { Address, Ensemble } from '../../model/ensemble.js';
 import type { RoundTrip, ServiceObservation } from '../../model/server-report.js';
 import type { Action } from './action.js';
 import type { DependentState, StepShortcuts } from './dependent.js';
@@ -47,6 +47,8 @@ export interface ActionContext {
    * stop, and before anything that can start it. Unless the result is null, the server stays stopped.
    */
   readonly awaitSuccessor?: (() => Promise<Exclude<Outcome, { kind: 'done' }> | null>) | undefined;
+  /** Set for each step up to the last stop of a full stop: the server list with which the servers return. */
+  readonly fullStopTo?: Ensemble | undefined;
   readonly signal: AbortSignal;
   /** Whether the operator has requested a pause. An action that waits for a person then ends with an unknown outcome. */
   readonly pauseRequested?: () => boolean;

@@ -434,11 +434,11 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'pod-held': {
     meaning:
       'On Kubernetes: a run keeps this pod stopped with a finalizer. `kubectl get pods` shows it as Error or Terminating.',
-    cause: 'A rebuild or a recovery is under way, or its process has ended.',
+    cause: 'A rebuild, a recovery or the stop of a leader is under way, or its process has ended.',
     evidence: 'The finalizer `succession.local/hold`, and an annotation with the name of the run.',
     remedy: [
       'Resume that run. If a rebuild has ended, repeat it. If a recovery has ended, begin another one.',
-      'While a rebuild has erased nothing, `succession rollback` releases the pod with its data.',
+      'Unless a rebuild or a recovery has changed its disk, `succession rollback` releases the pod with its data.',
     ],
   },
   'client-port-closed': {

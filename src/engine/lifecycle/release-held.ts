@@ -1,6 +1,7 @@
 // The rollback of a rebuild that holds a pod, and has erased nothing.
 
-import type { Address } from '../../model/ensemble.js';
+import { type Address, addressesIn } from '../../model/ensemble.js';
+import { formatList } from '../../model/wording.js';
 import type { Stage } from '../../planner/plan.js';
 import { plainRestarts, stageOf } from '../../planner/work/stage-work.js';
 import { type HostInstance, instanceOf } from '../contract/observation.js';
@@ -17,11 +18,14 @@ export async function releaseStage(ports: ReleasePorts, state: RunState): Promis
   const stage = currentStage(state);
   if (stage?.kind !== 'rebuild' || hasStageEnded(state, stage)) return null;
   if (stepsTakenIn(state, stage).every(({ instance }) => instance === undefined)) return null;
-  const instances = await Promise.all(stage.fresh.map((address) => settledInstance(ports, address)));
-  if (instances.some((instance) => instance === undefined || instance.hold === 'disk-changed')) return null;
-  const held = stage.fresh.filter((_, index) => instances[index]?.hold === 'disk-unchanged');
+  // A full stop also holds the members that keep their disks.
+  const members = addressesIn(stage.from);
+  const instances = await Promise.all(members.map((address) => settledInstance(ports, address)));
+  const ofFresh = stage.fresh.map((address) => instances[members.indexOf(address)]);
+  if (ofFresh.some((instance) => instance === undefined || instance.hold === 'disk-changed')) return null;
+  const held = members.filter((_, index) => instances[index]?.hold === 'disk-unchanged');
   if (held.length === 0) return null;
-  const reason = `undo stage ${stage.number}: release ${held.join(' and ')}, whose data are unchanged`;
+  const reason = `undo stage ${stage.number}: release ${formatList(held)}, whose data are unchanged`;
   const { from, ensemble, renumbered } = stage;
   const lists = { from, ensemble, renumbered, fresh: [] };
   return stageOf(

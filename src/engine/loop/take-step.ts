@@ -95,6 +95,7 @@ async function performStep(
       mayHaveRestarted: round.stageState.leader !== null && untouchedDown(state).includes(step.host),
       disks: runDisks(run, [...memory.served]),
       awaitSuccessor: successorWait(ports, ahead),
+      fullStopTo: isInFullStop(round) ? stage.ensemble : undefined,
       signal,
       pauseRequested: run.pauseRequested,
       say: (text) => run.onTaskProgress?.({ kind: 'note', text }),
@@ -116,6 +117,14 @@ async function performStep(
     next: [outcome.remedy],
   };
   return { kind: 'failed', failure };
+}
+
+/** Whether the servers are still to stop, because none may outlive its leader. */
+function isInFullStop({ stageState, remaining }: ProvedRound): boolean {
+  return (
+    stageState.mustNotOutlive !== undefined &&
+    remaining.some(({ kind, failureTolerance }) => kind === 'stop' && failureTolerance < 0)
+  );
 }
 
 /**

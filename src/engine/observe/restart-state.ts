@@ -111,7 +111,7 @@ function readMember(context: StageContext, snapshot: ClusterSnapshot, address: A
 }
 
 /**
- * Reads a stopped member whose files are not known. Nothing shows that it has had its step, so it still needs it. Without its
+ * Reads a stopped member whose files are not known. Only a held one can show that it has had its step. Without its
  * files, it has a state only if the stage keeps the server list, or if its next instance gets the list of a template anyway.
  */
 function readWithoutFiles(
@@ -130,8 +130,15 @@ function readWithoutFiles(
   if (idOf(stage.ensemble, address) === undefined) return found({ ...stopped, holds: 'from' });
   if (installed && !mayBeDown(context, address) && !down.includes(address))
     return refusedState(memberStopped(host, snapshot));
-  const needsStep = isResize || !installed || (work.kind === 'rolling' && work.servers.includes(address));
-  return found({ ...stopped, holds: needsStep ? 'from' : 'to' });
+  const holds = isResize || !installed || stillNeedsRestart(context, host) ? 'from' : 'to';
+  return found({ ...stopped, fenced: host.isHeld && !installed, holds });
+}
+
+/** A full stop also holds the members that have had their step. Their next step only starts them, as after any stop. */
+function stillNeedsRestart(context: StageContext, host: StoppedHost): boolean {
+  const { work } = context;
+  const hasHadIt = host.isHeld && isReplaced(context, host);
+  return work.kind === 'rolling' && work.servers.includes(host.address) && !hasHadIt;
 }
 
 /** Reads a member that keeps its disk for the rest of the stage. */
@@ -276,7 +283,10 @@ function hasHadStep(
 }
 
 /** Whether a step has found another instance on this host, and the present one is as a new one would be. */
-function isReplaced({ replaced }: StageContext, { address, instance }: HostObservation): boolean {
+function isReplaced(
+  { replaced }: StageContext,
+  { address, instance }: HostObservation | StoppedHost,
+): boolean {
   const former = replaced?.get(address);
   return instance !== undefined && former !== undefined && instance.id !== former && !instance.isOutdated;
 }

@@ -49,6 +49,28 @@ test('the plan names each change of the chart', () => {
   ]);
 });
 
+test.each([
+  [3, 5, 'zk-0', ['stop 3 4', 'install 4 4', 'install 5 4']],
+  [5, 3, 'zk-0', ['stop 4 4', 'stop 3 4', 'stop 3 2']],
+  [2, 1, 'zk-1', ['stop 2 0', 'stop 1 0 outage']],
+])('the full stop from %i to %i under %s holds the pods that stay', (from, to, leader, expected) => {
+  const plan = planFrom(resize(from, to, { leader, zookeeper: '3.4.10' }));
+  const { message = '' } = plan.findings.find(({ rule }) => rule === 'chart-changes') ?? {};
+  const changes = [...message.matchAll(/To (\w+) zk-\d(, [^:]+)?: replicas: (\d), .*?(\d) in the/g)];
+  expect(
+    changes.map(
+      ([, kind, outage, replicas, last]) => `${kind} ${replicas} ${last}${outage ? ' outage' : ''}`,
+    ),
+  ).toEqual(expected);
+});
+
+test('a leaving leader must restart before a full stop, after which a pod leads that stays', () => {
+  const request = resize(5, 3, { leader: 'zk-4', zookeeper: '3.4.10' });
+  expect(JSON.stringify(makePlan(request))).toContain('succession apply --restart zk-4');
+  const { stages } = planFrom({ ...request, change: { kind: 'restart', members: ['zk-4'], work: {} } });
+  expect(['zk-0', 'zk-1', 'zk-2']).toContain(stages.at(-1)?.steps.at(-1)?.leader);
+});
+
 test('an order that is safe on hosts loses a write if a pod is evicted', () => {
   // Both new members run. They are no quorum until an old one has the list of five.
   const fresh = ['zk-3', 'zk-4'];

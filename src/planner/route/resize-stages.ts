@@ -2,12 +2,13 @@
 
 import { missingFrom } from '../../model/change.js';
 import { compact } from '../../model/compact.js';
-import type { Ensemble } from '../../model/ensemble.js';
-import { needsRemedy } from '../../model/releases.js';
+import { type Ensemble, fitsOneQuorum, quorumOf } from '../../model/ensemble.js';
+import { hazardIn, hazardWords, needsRemedy } from '../../model/releases.js';
 import { formatList } from '../../model/wording.js';
 import type { Finding, Stage, HalfDoneServer } from '../plan.js';
 import type { PlanRequest } from '../request.js';
 import { provedSchedule } from '../schedule/proved-schedule.js';
+import { requestedReleases } from '../stage-releases.js';
 import { buildStages, type BuiltStages, rulesIn, type StageOptions } from './build-stages.js';
 
 /** With `halfDone`, it is the same stage, from its middle. So a new pod counts as one that has begun empty. */
@@ -45,9 +46,30 @@ export function resizeObstacles(request: PlanRequest): readonly Finding[] {
     needsRemedy([zookeeper], 'full-stop-for-list') &&
       `ZooKeeper ${zookeeper} can elect a leader that can't commit while the list changes (ZOOKEEPER-3829).`,
   ]);
-  if (change.kind !== 'replicas' || reason === undefined) return [];
+  if (change.kind !== 'replicas' || reason === undefined) return leaderObstacles(request);
   const remedy = 'Change that in the chart, and roll it out with --restart. Then plan again.';
   return [{ rule: 'replicas', severity: 'error', subject: '--replicas', message: reason, remedy }];
+}
+
+/**
+ * In a full stop, the leaving pods must go first and the leader last, and a StatefulSet gives up only its last pod. After a
+ * restart, one of the first pods that form a quorum leads.
+ */
+function leaderObstacles(request: PlanRequest): readonly Finding[] {
+  const { change, current, leader } = request;
+  const hazard = hazardIn(requestedReleases(request), 'full-stop');
+  const position = current.findIndex(({ address }) => address === leader);
+  if (change.kind !== 'replicas' || hazard === undefined || request.halfDone !== undefined) return [];
+  if (position < Math.max(change.count, quorumOf(current.length))) return [];
+  return [
+    {
+      rule: 'replicas',
+      severity: 'error',
+      subject: '--replicas',
+      message: `${leader} leads, and would leave. ${hazardWords(hazard)}, and a StatefulSet can't end that pod last and keep the latest writes on the pods that stay.`,
+      remedy: `Let a lower pod lead first: succession apply --restart ${leader}`,
+    },
+  ];
 }
 
 /** What a step needs in the chart. */
@@ -65,7 +87,7 @@ export function describeValues({ replicas, list }: ChartValues): string {
 
 /** Tells the operator beforehand which changes the run will ask for. */
 export function chartFinding(
-  { from, ensemble, steps }: Stage,
+  { from, ensemble, steps, fullStop }: Stage,
   halfDone?: readonly HalfDoneServer[],
 ): Finding {
   const all = from.length > ensemble.length ? from : ensemble;
@@ -77,11 +99,19 @@ export function chartFinding(
     const before = describeValues(values);
     const position = all.findIndex(({ address }) => address === host);
     const isLast = position === ensemble.length && steps.slice(index).every((step) => step.kind !== 'update');
-    if (kind === 'stop' || kind === 'fence')
+    const stays = position < ensemble.length;
+    if (kind === 'stop' && stays && fullStop) {
+      // The pod is held. The list comes before the outage, if no two quorums can form then.
+      if (fitsOneQuorum(values.replicas, from.length, ensemble.length))
+        values = { ...values, list: ensemble };
+    } else if (kind === 'stop' || kind === 'fence')
       values = { replicas: position, list: isLast ? ensemble : values.list };
     else if (kind === 'restart') values = { ...values, list: from };
     else if (kind !== 'start') values = { replicas: Math.max(values.replicas, position + 1), list: ensemble };
-    return describeValues(values) === before ? [] : [`To ${kind} ${host}: ${describeValues(values)}.`];
+    const outage = fullStop && steps[index - 1]?.leader === null ? ', while no member serves' : '';
+    return describeValues(values) === before
+      ? []
+      : [`To ${kind} ${host}${outage}: ${describeValues(values)}.`];
   });
   return {
     rule: 'chart-changes',

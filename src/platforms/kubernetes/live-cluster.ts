@@ -13,6 +13,7 @@ import type { LiveCluster, ParseFile } from '../contract/live-cluster.js';
 import { recoveryTasks } from '../../servers/recovery/recovery-tasks.js';
 import { actOnPod } from './actions/act-on-pod.js';
 import { podLimitMs } from './actions/pod-context.js';
+import { restartProcessInPod } from './actions/restart-container.js';
 import { parseSetFile, placeOfPod, renderSetFile, type SetCluster } from './cluster-file.js';
 import { withEarlierServers } from './discover/earlier-servers.js';
 import { findSet } from './discover/find-set.js';
@@ -142,6 +143,7 @@ function podPlatform(hosts: SetHosts): Platform {
     observeHost: (address, signal, questions) =>
       observePod(hosts, address, signal, () => plain.observeHost(address, signal, questions)),
     perform: (action, context) => actOnPod(hosts, action, context),
+    restartProcess: (address, signal) => restartProcessInPod(hosts, address, signal),
     examine: (request, signal) =>
       examinePods(hosts, request, (address) => plain.observeService(address, signal), signal),
     furtherConditions: podConditions(hosts),

@@ -8,7 +8,8 @@ import { uidIn } from '../observe/container-instance.js';
 import { hasHold } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { resizeStep } from './await-chart.js';
-import { evictLeader } from './evict-leader.js';
+import { evictLeader, holdLeader } from './evict-leader.js';
+import { stopWithOthers } from './full-stop.js';
 import { emptyDisk, holdPod, releasePod } from './hold-pod.js';
 import { type PodContext, type Unfinished, unfinished } from './pod-context.js';
 import { awaitNewPod, evict, journalledPod } from './replace-pod.js';
@@ -38,6 +39,9 @@ async function actOnJournalledPod(
   if (
     pod !== null &&
     work.hosts.keepsPods === true &&
+    // Nothing can keep a container stopped in its pod.
+    !hasHold(pod) &&
+    work.context.awaitSuccessor === undefined &&
     (action.kind === 'restart' || action.kind === 'start')
   ) {
     const end = (await keepBeforeStart(work, action)) ?? (await restartContainer(work, pod, instance));
@@ -56,7 +60,7 @@ async function afterOtherPod(work: PodContext): Promise<Unfinished> {
 }
 
 async function actOn(work: PodContext, pod: Pod, action: Action): Promise<Unfinished | null> {
-  if (action.kind === 'stop' || action.kind === 'fence') return holdPod(work, pod);
+  if (action.kind === 'stop' || action.kind === 'fence') return stopPod(work, pod);
   if (action.kind === 'install' && action.leftovers === 'wipe')
     return (
       (await holdPod(work, pod)) ??
@@ -75,11 +79,17 @@ async function actOn(work: PodContext, pod: Pod, action: Action): Promise<Unfini
   return failed(`a pod can't take the action ${action.kind}`, 'end this run, and plan again');
 }
 
+function stopPod(work: PodContext, pod: Pod): Promise<Unfinished | null> {
+  return work.context.fullStopTo === undefined ? holdPod(work, pod) : stopWithOthers(work, pod);
+}
+
 /**
  * Only a `restart` ends the leader's server first. In `update zk-2`, Kubernetes would start that container again with the
  * former server list, and the proof counts such a start as a fault.
  */
 function evictFor(work: PodContext, pod: Pod, action: Action): Promise<Unfinished | null> {
+  const { awaitSuccessor } = work.context;
+  if (awaitSuccessor !== undefined) return holdLeader(work, pod, awaitSuccessor);
   const successors = action.kind === 'restart' ? action.successors : undefined;
   return successors === undefined ? evict(work, pod) : evictLeader(work, pod, successors);
 }

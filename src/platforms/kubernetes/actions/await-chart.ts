@@ -2,13 +2,16 @@
 
 import type { Action } from '../../../engine/contract/action.js';
 import { failed } from '../../../engine/contract/outcome.js';
+import { spell } from '../../../engine/contract/next-command.js';
+import { type Ensemble, fitsOneQuorum, idOf } from '../../../model/ensemble.js';
 import type { Resize } from '../../../model/change/replicas.js';
 import { type ChartValues, describeValues } from '../../../planner/route/resize-stages.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { StatefulSet } from '../api/objects.js';
-import type { SetView } from '../api/read-set.js';
+import { type SetView, wantedPods } from '../api/read-set.js';
 import { listIn, wrongPodFinding } from '../examine/resize-obstacles.js';
 import { setObstacles } from '../examine/set-obstacles.js';
+import { fullStopFault } from './full-stop.js';
 import { listValue } from './list-value.js';
 import { awaitPod, claimObstacle, type PodContext, type Unfinished, unfinished } from './pod-context.js';
 import { awaitNewPod } from './replace-pod.js';
@@ -31,6 +34,8 @@ export async function resizeStep(
   const before = { replicas, list };
   const position = resize.large.findIndex(({ address }) => address === work.address);
   if ((action.kind === 'retire' || action.kind === 'fence') && position >= resize.small.length) {
+    const obstacle = leavingObstacle(work, answer.value, resize.large.slice(position + 1));
+    if (obstacle !== null) return obstacle;
     // A growth that is undone early has no later step that would ask for the former list.
     const isLast = position === resize.small.length && haveSmallList(resize, answer.value);
     const needed = { replicas: Math.min(replicas, position), list: isLast ? resize.small : list };
@@ -41,8 +46,9 @@ export async function resizeStep(
       awaitNoPod(work)
     );
   }
-  if (action.kind !== 'install' && action.kind !== 'switch-list') return 'chart-ready';
-  const needed = { replicas: Math.max(replicas, position + 1), list: action.ensemble };
+  const nextList = listFor(action, work, resize, replicas);
+  if (nextList === undefined) return 'chart-ready';
+  const needed = { replicas: Math.max(replicas, position + 1), list: nextList };
   if (describeValues(needed) === describeValues(before)) return 'chart-ready';
   return (
     (await awaitValues(work, resize, { set, before, needed, isListFree: false })) ??
@@ -55,6 +61,32 @@ export async function resizeStep(
           'resume the run',
         ))
   );
+}
+
+/** The list that the template needs for the action. A full stop gets its list first, so that no stopped pod waits for the operator. */
+function listFor(
+  action: Action,
+  { context }: PodContext,
+  { small, large }: Resize,
+  replicas: number,
+): Ensemble | undefined {
+  if (action.kind === 'install' || action.kind === 'switch-list') return action.ensemble;
+  const isSafe = fitsOneQuorum(replicas, small.length, large.length);
+  return action.kind === 'stop' && isSafe ? context.fullStopTo : undefined;
+}
+
+/** What keeps a leaving pod from the next stop of a full stop. Fewer replicas would also end the `higher` pods. */
+function leavingObstacle({ api, context }: PodContext, view: SetView, higher: Ensemble): Unfinished | null {
+  if (context.fullStopTo === undefined) return null;
+  const fault = fullStopFault(api.place, view);
+  if (fault !== null) return failed(`${fault.host}: ${fault.seen}`, fault.remedy);
+  const last = wantedPods(view.set).findLast((pod) => idOf(higher, pod) !== undefined);
+  return last === undefined
+    ? null
+    : failed(
+        `${last} would end with it, and the other servers would outlive that leader`,
+        `end this run. Then let another pod lead: ${spell({ kind: 'restart', host: last })}`,
+      );
 }
 
 function haveSmallList(resize: Resize, view: SetView): boolean {

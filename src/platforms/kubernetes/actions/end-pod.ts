@@ -50,14 +50,16 @@ export function deletePod(
   return askApi(api, 'delete', apiPath(api.place, `pods/${name}`), z.unknown(), options);
 }
 
+export const holdRightsRemedy = 'ask for the rights to hold a pod in `succession help kubernetes rights`';
+
 /** When the pod ends, its object stays, and the StatefulSet can't create another one with that name. */
 export function addHold(
   api: ApiReach,
   pod: Pod,
   run: string,
-  purpose: 'rebuild' | 'recovery' = 'rebuild',
+  purpose: 'step' | 'recovery' = 'step',
 ): Promise<ApiAnswer<unknown>> {
-  const isUnchanged = purpose === 'rebuild' && (!hasHold(pod) || isReleasable(pod));
+  const isUnchanged = purpose === 'step' && (!hasHold(pod) || isReleasable(pod));
   const annotations = {
     [holdKey]: run,
     [recoveryKey]: purpose === 'recovery' ? 'true' : null,
@@ -105,6 +107,12 @@ export function orderedReadyFault(view: SetView, address: Address): HostProblem 
   if (lower.length === 0) return null;
   const seen = `under OrderedReady, no new pod would follow it while ${formatList(lower)} ${lower.length === 1 ? 'is' : 'are'} not Ready`;
   return hostFault(address, seen, waitRemedy(view, lower) ?? `first repair ${lower[0] ?? ''}`);
+}
+
+/** Kubernetes can't change that field. The StatefulSet adopts the pods again. */
+export function parallelRemedy(place: SetPlace): string {
+  const orphan = kubectlLine(place, 'delete', 'statefulset', place.statefulSet, '--cascade=orphan');
+  return `set podManagementPolicy to Parallel in the chart. Before that upgrade, delete the StatefulSet without its pods: ${orphan}`;
 }
 
 /** Null if none of these pods is new and awaits its first probe. A container in a crash loop has always just started. */

@@ -52,11 +52,24 @@ interface Scene {
   readonly goesOn?: boolean;
   /** A request for the second pod gets no answer. */
   readonly hasLost?: boolean;
+  /** The pod leads, and the election after it can stall. */
+  readonly leads?: boolean;
+  readonly keepsPods?: true;
 }
 
 async function eventsOf(
   change: object,
-  { pod = held, claimGoesAt, podGoesAt, failing, secondPod, goesOn, hasLost = false }: Scene = {},
+  {
+    pod = held,
+    claimGoesAt,
+    podGoesAt,
+    failing,
+    secondPod,
+    goesOn,
+    hasLost = false,
+    leads,
+    keepsPods,
+  }: Scene = {},
 ) {
   const events = ['start'];
   const passes = (event: string) => events.push(event) > 0 && event !== failing;
@@ -103,6 +116,7 @@ async function eventsOf(
   waits.mockClear();
   const hosts: SetHosts = {
     ...setHosts(storedSet()),
+    ...(keepsPods && { keepsPods }),
     view: async () => {
       const present = events.includes(podGoesAt ?? '')
         ? claimedPod('zk-0', ended, { ...hold, uid: 'next' })
@@ -133,6 +147,7 @@ async function eventsOf(
     instance: 'uid-zk-0',
     signal,
     disks: {} as never,
+    awaitSuccessor: leads === true ? async () => (passes('successor') ? null : failed('no', '')) : undefined,
   });
   return [...events.slice(1), outcome.kind].join(', ');
 }
@@ -206,4 +221,23 @@ test('a deletion that fails for an unknown reason ends the wait for the second p
   expect(
     await removeSecondPod({ hosts, api: { place: hosts.kubernetes, signal }, address: 'zk-0', context }),
   ).toMatchObject({ kind: 'failed', reason: expect.stringContaining('the wrapper says no') as unknown });
+});
+
+const leader = { pod: claimedPod('zk-0'), leads: true };
+const untilElected = 'open, guard, hold, evict, successor';
+
+test.each<[string, string, Scene, string]>([
+  ['a restart', 'restart', leader, `${untilElected}, release, done`],
+  ['a new server list', 'switch-list', leader, `${untilElected}, release, done`],
+  ['--keep-pods', 'restart', { ...leader, keepsPods: true }, `${untilElected}, release, done`],
+  ['an election without a result', 'restart', { ...leader, failing: 'successor' }, `${untilElected}, failed`],
+  [
+    'a claim that goes meanwhile',
+    'restart',
+    { ...leader, claimGoesAt: 'successor' },
+    `${untilElected}, failed`,
+  ],
+  ['a resumed run with --keep-pods', 'start', { keepsPods: true }, 'open, guard, release, done'],
+])('the held pod of a former leader: %s', async (_, kind, scene, expected) => {
+  expect(await eventsOf({ kind }, scene)).toBe(expected);
 });

@@ -13,7 +13,7 @@ import { fullQuotaIn } from '../admission/quota.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import { isReady, podState } from '../observe/pod-state.js';
-import { addHold, deletePod, markDiskChanged, removeHold } from './end-pod.js';
+import { addHold, deletePod, holdRightsRemedy, markDiskChanged, removeHold } from './end-pod.js';
 import {
   afterFailure,
   awaitPod,
@@ -45,15 +45,21 @@ const emptyDiskFile = shellFile(new URL('./shell/empty-disk.sh', import.meta.url
 ]);
 
 /** Returns when the node has reported that all containers have ended. A pod that is not Ready needs no leave of a budget. */
-export async function holdPod(work: PodContext, pod: Pod): Promise<Unfinished | null> {
+export async function holdPod(
+  work: PodContext,
+  pod: Pod,
+  budget: 'ask' | 'pass' = 'ask',
+): Promise<Unfinished | null> {
   const { api, context } = work;
   const held = await addHold(api, pod, context.run ?? context.id);
-  if (held.kind === 'failed') return afterFailure(held);
+  if (held.kind === 'failed')
+    return afterFailure(held, held.cause === 'forbidden' ? holdRightsRemedy : undefined);
   // A pod that is deleted already keeps its finalizer, whatever fails: a part of its data can be erased.
   if (pod.metadata.deletionTimestamp !== undefined) return awaitHeld(work);
-  const refusal = isReady(pod)
-    ? await evict(work, pod)
-    : ((await claimObstacle(work, pod)) ?? (await deleted(work, pod)));
+  const refusal =
+    isReady(pod) && budget === 'ask'
+      ? await evict(work, pod)
+      : ((await claimObstacle(work, pod)) ?? (await deleted(work, pod)));
   // The pod still runs, and a later eviction must not find the finalizer.
   if (refusal?.kind === 'failed') await removeHold(api, pod);
   return refusal ?? awaitHeld(work);
@@ -79,8 +85,8 @@ async function whyNotHeld({ hosts, address, context }: PodContext): Promise<stri
 }
 
 /** The second pod ends first: a script that an earlier process has left in it must not run beside the server. */
-export async function releasePod(work: PodContext, pod: Pod): Promise<Unfinished | null> {
-  const hasPodEnded = pod.metadata.deletionTimestamp !== undefined;
+export async function releasePod(work: PodContext, pod: Pod, since?: 'ended'): Promise<Unfinished | null> {
+  const hasPodEnded = since === 'ended' || pod.metadata.deletionTimestamp !== undefined;
   const obstacle = (await removeSecondPod(work)) ?? (hasPodEnded ? await claimObstacle(work, pod) : null);
   if (obstacle !== null) return obstacle;
   const answer = await removeHold(work.api, pod);

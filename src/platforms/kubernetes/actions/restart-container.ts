@@ -1,14 +1,24 @@
-// The step of `--keep-pods`: ends the server, and waits until Kubernetes has started its container again.
+// Ends the server, as the step of `--keep-pods` does, and waits until Kubernetes has started its container again.
 
 import { podDeletionAdvice } from '../../../model/data-advice.js';
 import { failed } from '../../../engine/contract/outcome.js';
+import type { Outcome } from '../../../engine/contract/platform.js';
+import type { Address } from '../../../model/ensemble.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import { whyPodIsDown } from '../examine/pod-findings.js';
 import { containerInstance, restartsOf } from '../observe/container-instance.js';
 import { podState, isReady } from '../observe/pod-state.js';
+import type { SetHosts } from '../observe/set-hosts.js';
 import { whyNotListening, endServer } from './pod-server.js';
-import { podLimitMs, type Unfinished, type PodContext, awaitPod, unfinished } from './pod-context.js';
+import {
+  afterFailure,
+  podLimitMs,
+  type Unfinished,
+  type PodContext,
+  awaitPod,
+  unfinished,
+} from './pod-context.js';
 import { evict, awaitNewPod } from './replace-pod.js';
 
 /** From SIGTERM until the status of the pod shows the end of the container. */
@@ -34,6 +44,22 @@ export async function restartContainer(
     await endServer(work);
   }
   return awaitNextContainer(work, pod);
+}
+
+/** For a server without a leader. It serves no client, so no budget is asked. Its pod keeps its template and its address. */
+export async function restartProcessInPod(
+  hosts: SetHosts,
+  address: Address,
+  signal: AbortSignal,
+): Promise<Outcome> {
+  const answer = await hosts.view(signal, 0);
+  if (answer.kind === 'failed') return afterFailure(answer);
+  const pod = answer.value.pods.get(address);
+  if (pod === undefined) return failed('the pod does not exist', 'wait until the StatefulSet has created it');
+  const context = { id: 'restart-process', outputs: {}, instance: pod.metadata.uid, signal };
+  const work = { hosts, api: { place: hosts.kubernetes, signal }, address, context };
+  await endServer(work);
+  return (await awaitNextContainer(work, pod)) ?? { kind: 'done', evidence: [] };
 }
 
 function awaitNextContainer(work: PodContext, before: Pod): Promise<Unfinished | null> {

@@ -39,7 +39,7 @@ export async function holdVersionProblems(
 
 function judge(host: string, version: ApiAnswer<number>): readonly HostProblem[] {
   if (version.kind === 'answered') {
-    const seen = `it has Kubernetes 1.${version.value}, which does not report that a deleted pod has ended. The run would stop the pod, and never reach its disk`;
+    const seen = `it has Kubernetes 1.${version.value}, which does not report that a deleted pod has ended. The run would stop the pod, and could not go on`;
     return version.value < firstMinor
       ? [hostFault(host, seen, `upgrade it to 1.${firstMinor} or later`)]
       : [];

@@ -6,9 +6,18 @@ import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/
 import { setAsideAdvice } from '../../../model/data-advice.js';
 import { missingFrom } from '../../../model/change.js';
 import type { Address } from '../../../model/ensemble.js';
+import { hazardWords } from '../../../model/releases.js';
 import { formatList } from '../../../model/wording.js';
 import { keepsPods } from '../../../planner/work/stage-work.js';
-import { evictPod, evictionRemedy, orderedReadyFault } from '../actions/end-pod.js';
+import {
+  deletePod,
+  evictPod,
+  evictionRemedy,
+  holdRightsRemedy,
+  orderedReadyFault,
+} from '../actions/end-pod.js';
+import { fullStopFault } from '../actions/full-stop.js';
+import { holdVersionProblems } from '../admission/hold-version.js';
 import { secondPodFault, secondPodName } from '../actions/second-pod.js';
 import { proveReturn } from '../admission/prove-return.js';
 import { type ApiReach, askApi, type ApiFailure, dryRunWords, requestRemedy } from '../api/kubectl.js';
@@ -16,6 +25,7 @@ import { podsNamedIn, type SetView, wantedPods, claimsRemedy } from '../api/read
 import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, isReady, isReleasable, podState } from '../observe/pod-state.js';
 import { recoveryHoldFault } from '../recovery/recovery-hold.js';
+import type { HeldPods } from './held-pods.js';
 import { claimsOf } from './pod-findings.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
 
@@ -25,6 +35,7 @@ export async function checkPodSteps(
   view: SetView,
   { stages, halfDone }: PlannedSteps,
   signal: AbortSignal,
+  held: HeldPods | null = null,
 ): Promise<readonly HostProblem[]> {
   const api = { place: cluster.kubernetes, signal };
   const steps = stages.flatMap((stage) => stage.steps);
@@ -46,6 +57,7 @@ export async function checkPodSteps(
   );
   const pods = [...new Set(evicted.map(({ host }) => host))];
   const rebuilt = stages.flatMap(({ fresh }) => fresh).filter((address) => !added.includes(address));
+  const replaced = keepsPods({ stages }) ? (held?.pods ?? []) : pods;
   const problems = await Promise.all([
     added.length + leaving.length === 0
       ? []
@@ -60,15 +72,12 @@ export async function checkPodSteps(
       ),
     ),
     ...rebuilt.map((address) => checkRebuild(cluster, view, address, api)),
-    keepsPods({ stages })
+    held === null ? [] : checkHold(view, held, api),
+    replaced.length + added.length === 0
       ? []
-      : proveReturn(cluster, view, { replaced: pods, held: rebuilt.map((address) => [address]), added }, api),
+      : proveReturn(cluster, view, { replaced, held: rebuilt.map((address) => [address]), added }, api),
   ]);
-  return [
-    ...problems.flat(),
-    ...(keepsPods({ stages }) ? [] : imageHints(cluster, view, pods)),
-    ...retentionHints(view, leaving),
-  ];
+  return [...problems.flat(), ...imageHints(cluster, view, replaced), ...retentionHints(view, leaving)];
 }
 
 async function checkResize(
@@ -153,29 +162,58 @@ export async function checkRebuild(
     { verb: 'delete', name: second },
     { verb: 'create', name: second, subresource: 'exec' },
   ];
+  const fault =
+    (await rightsFault(
+      api,
+      address,
+      rights,
+      'ask for the rights of a rebuild in `succession help kubernetes rights`',
+    )) ?? secondPodFault(cluster, view.set, pod);
+  return fault === null ? [] : [fault];
+}
+
+async function checkHold(
+  view: SetView,
+  { pods: addresses, hazard }: HeldPods,
+  api: ApiReach,
+): Promise<readonly HostProblem[]> {
+  const stopsAll = hazard.remedy === 'full-stop';
+  const order = stopsAll ? fullStopFault(api.place, view) : null;
+  const rights = addresses.flatMap((name) =>
+    (stopsAll ? ['patch', 'delete'] : ['patch']).map((verb) => ({ verb, name })),
+  );
+  const remedy = `${hazardWords(hazard)}, so ${holdRightsRemedy}`;
+  const fault = order ?? (await rightsFault(api, formatList(addresses), rights, remedy));
+  if (fault !== null) return [fault];
+  const pods = addresses.flatMap((address) => view.pods.get(address) ?? []);
+  // A rule of admission must not end a full stop halfway.
+  const refusals = (stopsAll ? pods : []).map(async (pod) => {
+    const tried = await deletePod(api, pod, 'dry-run');
+    return tried.kind === 'answered'
+      ? []
+      : [hostFault(pod.metadata.name, dryRunWords('its deletion', tried), requestRemedy(tried))];
+  });
+  return (await Promise.all([holdVersionProblems(api, pods), ...refusals])).flat();
+}
+
+async function rightsFault(
+  api: ApiReach,
+  host: string,
+  rights: readonly Right[],
+  remedy: string,
+): Promise<HostProblem | null> {
   const allowed = await Promise.all(rights.map((right) => isAllowed(api, right)));
   const unanswered = allowed.find((answer) => typeof answer !== 'boolean');
   if (unanswered !== undefined)
-    return [
-      hostFault(
-        address,
-        `the rights of your account can't be read: ${unanswered.reason}`,
-        requestRemedy(unanswered),
-      ),
-    ];
+    return hostFault(
+      host,
+      `the rights of your account can't be read: ${unanswered.reason}`,
+      requestRemedy(unanswered),
+    );
   const denied = rights
     .filter((_, index) => allowed[index] !== true)
     .map(({ verb, name, subresource }) => `${subresource ?? verb} ${name}`);
-  if (denied.length > 0)
-    return [
-      hostFault(
-        address,
-        `your account may not ${formatList(denied)}`,
-        'ask for the rights of a rebuild in `succession help kubernetes rights`',
-      ),
-    ];
-  const fault = secondPodFault(cluster, view.set, pod);
-  return fault === null ? [] : [fault];
+  return denied.length === 0 ? null : hostFault(host, `your account may not ${formatList(denied)}`, remedy);
 }
 
 interface Right {

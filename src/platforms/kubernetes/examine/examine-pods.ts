@@ -33,6 +33,7 @@ import { observePod, sameMomentMs } from '../observe/observe-pod.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { checkPodSteps } from './check-steps.js';
 import { checkClaims } from './deleted-claims.js';
+import { heldPods } from './held-pods.js';
 import { checkKeptPods } from './kept-pods.js';
 import { leftoverClaims, readyWithoutService, templateFindings, whyPodIsDown } from './pod-findings.js';
 import { type DefinitionOf, podDefinitions } from './pod-definition.js';
@@ -130,15 +131,21 @@ export async function examinePods(
   const readers = [...steady, ...members.map((address) => ({ address, dial: secondPodName(address) }))];
   const { result: problems, lost } = await watchAnswers({ ...hosts, signal }, readers, async (watched) => {
     if (plan === undefined) return [];
+    const held = heldPods(
+      plan,
+      services.flatMap(({ version }) => version ?? []),
+    );
     // A finding without a host does not block a repair, but these must.
     const ofSteps =
-      obstacle === undefined ? await checkPodSteps(watched, view, plan, signal) : [defectFault(obstacle)];
+      obstacle === undefined
+        ? await checkPodSteps(watched, view, plan, signal, held)
+        : [defectFault(obstacle)];
     if (ofSteps.some(({ kind }) => kind !== 'hint')) return ofSteps;
     const work = { hosts: watched, signal, ...(request.say && { say: request.say }) };
     return [
       ...(await plannedPodDisks(work, request, findings)),
       ...(await checkWaitingPods(watched, plan, observeService)),
-      ...(await checkKeptPods(watched, view, plan)),
+      ...(await checkKeptPods(watched, view, plan, held)),
       ...ofSteps,
     ];
   });

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { hostFault, type HostProblem, hostHint } from '../../../engine/contract/host-problem.js';
 import { addressesIn, type Address } from '../../../model/ensemble.js';
+import { hazardWords } from '../../../model/releases.js';
 import { oneLine } from '../../../model/visible.js';
 import { formatList } from '../../../model/wording.js';
 import { keepsPods, isPlainRestart } from '../../../planner/work/stage-work.js';
@@ -14,6 +15,7 @@ import { knownServer } from '../../../servers/host/cluster-spec.js';
 import type { SetView } from '../api/read-set.js';
 import { podState, hasHold, hasJustRestarted, hasOldTemplate } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
+import type { HeldPods } from './held-pods.js';
 
 const endsContainer = shellFile(new URL('./shell/ends-container.sh', import.meta.url));
 const answerSchema = z.object({ keeper: printed.texts, mayKill: printed.flag });
@@ -28,17 +30,26 @@ export async function checkKeptPods(
   hosts: SetHosts & HostClient,
   view: SetView,
   plan: PlannedSteps,
+  held: HeldPods | null = null,
 ): Promise<readonly HostProblem[]> {
   const touched = plan.stages.flatMap(({ steps }) => steps.map(({ host }) => host));
   const pods = addressesIn(plan.from).filter((pod) => touched.includes(pod) && view.pods.has(pod));
   const outdated = pods.filter((pod) => hasOldTemplate(view, pod));
   if (keepsPods(plan)) {
+    const isKept = (pod: Address): boolean => held?.pods.includes(pod) !== true;
     const delayed = pods.filter((pod) => hasJustRestarted(view, pod, hosts.found.container, backOffResetMs));
     const faults = await Promise.all([...new Set(touched)].map((pod) => keptPodFaults(hosts, view, pod)));
     return [
       ...faults.flat(),
+      ...(held === null
+        ? []
+        : hintFor(
+            held.pods,
+            `will get a new pod and address despite --keep-pods, because a container can't be kept stopped, and ${hazardWords(held.hazard)}`,
+            'check your applications afterwards: a client can lose its session',
+          )),
       ...hintFor(
-        outdated,
+        outdated.filter(isKept),
         'will not get the new template of the StatefulSet',
         `to roll it out, ${withNewPods}`,
       ),
@@ -49,7 +60,8 @@ export async function checkKeptPods(
       ),
     ];
   }
-  const wouldHelp = plan.stages.every(isPlainRestart) && plan.down.length + outdated.length === 0;
+  const wouldHelp =
+    held === null && plan.stages.every(isPlainRestart) && plan.down.length + outdated.length === 0;
   return hintFor(
     pods.filter((pod) => !plan.down.includes(pod)),
     'will give up the present address, and a client that still tries it, as kazoo does, can lose its session',

@@ -11,7 +11,7 @@ export const holdKey = 'succession.local/hold';
 /** A further annotation, if the run that holds the pod is a recovery. Such a pod can have the only good data. */
 export const recoveryKey = 'succession.local/recovery';
 
-/** A further annotation, from the hold of a rebuild until just before that changes the disk. */
+/** A further annotation, from the hold of a step until just before a rebuild changes the disk. */
 export const unchangedKey = 'succession.local/disk-unchanged';
 
 export type PodState =

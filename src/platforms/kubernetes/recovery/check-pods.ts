@@ -15,7 +15,7 @@ import {
   lacksSnapshot,
 } from '../../../servers/recovery/preflight/check-target.js';
 import type { AnsweringHost } from '../../../servers/recovery/preflight/host-state.js';
-import { deletePod } from '../actions/end-pod.js';
+import { deletePod, parallelRemedy } from '../actions/end-pod.js';
 import { proveReturn } from '../admission/prove-return.js';
 import { kubectlLine, dryRunWords, requestRemedy } from '../api/kubectl.js';
 import type { SetView } from '../api/read-set.js';
@@ -50,12 +50,6 @@ export function setFaults(cluster: SetCluster, view: SetView): readonly HostProb
   ];
 }
 
-/** Kubernetes can't change that field. The StatefulSet adopts the pods again. */
-function parallelRemedy({ kubernetes: place }: SetCluster): string {
-  const orphan = kubectlLine(place, 'delete', 'statefulset', place.statefulSet, '--cascade=orphan');
-  return `set podManagementPolicy to Parallel in the chart. Before that upgrade, delete the StatefulSet without its pods: ${orphan}`;
-}
-
 function stateFault(cluster: SetCluster, view: SetView, address: Address): HostProblem | null {
   const state = podState(view, address, cluster.found.container);
   switch (state.kind) {
@@ -80,7 +74,7 @@ function stateFault(cluster: SetCluster, view: SetView, address: Address): HostP
         address,
         `${state.reason}. Without a pod to hold, the member could start in the middle of the recovery`,
         awaitedBefore(view, address).length > 0
-          ? parallelRemedy(cluster)
+          ? parallelRemedy(cluster.kubernetes)
           : 'wait until the StatefulSet has created it',
       );
   }
@@ -115,7 +109,7 @@ export function orderProblems(
     hostFault(
       first,
       seen,
-      `if the pod has only just started, repeat the command. Otherwise ${parallelRemedy(cluster)}`,
+      `if the pod has only just started, repeat the command. Otherwise ${parallelRemedy(cluster.kubernetes)}`,
     ),
   ];
 }
