@@ -20,7 +20,7 @@ import { wrongVersion } from '../observe/check-versions.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
 import { untouchedDown } from '../observe/idle-members.js';
 import { observeStage } from '../observe/observe-stage.js';
-import { withReleaseRules } from '../observe/release-rules.js';
+import { withReleaseRules, withUnwrittenLeader } from '../observe/release-rules.js';
 import { isCopyOutdated } from '../observe/seed-state.js';
 import type { StateReading } from '../observe/stage-reading.js';
 import { type ProvedRest, statesAfter } from '../run/prove-rest.js';
@@ -178,7 +178,7 @@ async function proveAfterGate(
   const observed = observedState(reading.stageState, gate);
   const stageState = await withDependentLeader(
     run,
-    withReleaseRules(run.log.state(), stage, observed, gate.services),
+    withUnwrittenLeader(withReleaseRules(run.log.state(), stage, observed, gate.services), reading.unwritten),
   );
   const rest = await prove(run, stage, stageState);
   if (rest.kind === 'none') return { kind: 'no-schedule', stageState: reading.stageState };

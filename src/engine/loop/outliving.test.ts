@@ -126,6 +126,20 @@ test.each(['restart', 'replace'])('a stored %s with the former order goes on by 
   expectEnd(trial);
 });
 
+test('a rollback stops all servers before it restarts a leader whose file an interrupted step has changed', async () => {
+  const { trial, outliving } = await watchedRun(planOf('growth', '3.4.8'));
+  const { servers, trouble } = trial.cluster;
+  trouble.onAction = () => {
+    if (servers.server(host(3)).list?.length === 4) throw new Crash();
+  };
+  expect(await trial.start()).toEqual({ kind: 'crashed' });
+  trouble.onAction = () => undefined;
+  for (const address of servers.servers.keys()) setVersion(trial, address, '3.4.10');
+  expect(await trial.rollback()).toEqual({ kind: 'finished' });
+  expect([...outliving]).toEqual([]);
+  expectEnd(trial, trial.plan.from);
+});
+
 describe('members of 3.4.10 and 3.4.13', () => {
   const versions = new Map([1, 2, 3].map((id) => [host(id), id === 2 ? '3.4.10' : '3.4.13']));
   const request = {

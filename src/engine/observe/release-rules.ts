@@ -33,6 +33,19 @@ export function withReleaseRules(
   return stale.length === 0 ? stageState : { ...stageState, stale: stale.map(({ address }) => address) };
 }
 
+/**
+ * A leader whose file an interrupted step has left wrong must restart. Where that needs a full stop, it counts as a server
+ * that has not had its step, so that the schedule includes the stop.
+ */
+export function withUnwrittenLeader(stageState: StageState, unwritten: readonly Address[]): StageState {
+  const { mustNotOutlive, leader, servers } = stageState;
+  if (mustNotOutlive === undefined || leader === null || !unwritten.includes(leader)) return stageState;
+  return {
+    ...stageState,
+    servers: servers.map((server) => (server.address === leader ? { ...server, holds: 'from' } : server)),
+  };
+}
+
 /** The hosts whose servers the run has started since its last gate with a leader. */
 function startedWithoutLeader({ stages }: RunState): readonly Address[] {
   const steps = stages.flatMap((stage) => stage.steps);
