@@ -24,6 +24,11 @@ export function setAsideAdvice(storage: DataStorage, hosts: string): string {
   }
 }
 
+/** The first advice after a loss. A server that starts or joins can shorten its logs in place, and autopurge deletes them. */
+export function keepFilesAdvice(hosts: string): string {
+  return `first copy version-2 of dataDir and of dataLogDir on ${hosts} to another place, before any restart or rebuild: these files can have the only copy of an acknowledged write`;
+}
+
 /** `command` deletes pods. It ends the text, so that it is easy to copy. */
 export function podDeletionAdvice(command: string): string {
   return `A pod loses data that are on no claim, or on a deleted one. So only if \`succession status\` reports neither no-claim nor deleted-claim: ${command}`;

@@ -5,7 +5,7 @@ import type { LockHolder } from '../../engine/contract/cluster-lock.js';
 import { offer, spell } from '../../engine/contract/next-command.js';
 import { outputsOf } from '../../engine/contract/task.js';
 import { readableRun, runFolder } from '../../engine/journal/run-folder.js';
-import { heldBeforeInstall, isRollback, type RunState } from '../../engine/journal/run-state.js';
+import { heldBeforeInstall, isFailing, isRollback, type RunState } from '../../engine/journal/run-state.js';
 import { setAsideAdvice } from '../../model/data-advice.js';
 import { countWords, moment } from '../../model/wording.js';
 import { usualClusterFile } from '../../operations/cluster/cluster-file.js';
@@ -38,7 +38,7 @@ export async function printOutcome(
   outcome: RunOutcome,
   repeat?: readonly string[],
 ): Promise<ExitStatus> {
-  if (outcome.kind === 'finished' || outcome.kind === 'stopped' || outcome.kind === 'already-over') {
+  if ('state' in outcome) {
     const { state } = outcome;
     // `resume` and `rollback` have no option --cluster, but the commands after them need it.
     if (
@@ -115,6 +115,8 @@ async function explainEnd(
   switch (end.kind) {
     case 'finished':
       return exitStatus.done;
+    case 'failing':
+      return explainFailing(context, end.state);
     case 'paused': {
       const state = await readableRun(runFolder(context.home, run));
       const commands = nextCommands({}, state ? withHeldPods(state) : continuable({ run, tasks: [] }));
@@ -148,6 +150,7 @@ async function explainEnd(
       return exitStatus.locked;
     case 'already-over':
       say(`Run ${run} is already ${end.state.status}. There is nothing to do.`);
+      if (isFailing(end.state)) return explainFailing(context, end.state);
       return end.state.status === 'finished' ? exitStatus.done : exitStatus.badInput;
     case 'recovery-given-up':
       say(`The recovery ${run} has ended. It had not stopped a server, and had not changed any data.`);
@@ -160,6 +163,14 @@ async function explainEnd(
       );
       return exitStatus.done;
   }
+}
+
+function explainFailing({ palette, warn }: CommandContext, { verdict, clusterFile }: RunState): ExitStatus {
+  warn(
+    `${palette.bad('Failing')} at the end of the run: ${verdict?.failures.join('; ') ?? ''}. All its steps are done.`,
+    `  See the present state, and what to do: ${spell({ kind: 'status', isDeep: true }, clusterFile)}`,
+  );
+  return exitStatus.notAsExpected;
 }
 
 /** Another run than `refused` holds the lock. */

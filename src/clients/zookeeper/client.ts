@@ -122,12 +122,34 @@ function aclOfAnswer(answer: JuteReader): NodeAcl {
   return entries;
 }
 
-/** `org.apache.zookeeper.data.Stat`. */
-function statOfAnswer(answer: JuteReader) {
-  const [, mzxid] = [answer.readLong(), answer.readLong(), answer.readLong(), answer.readLong()];
+/** `org.apache.zookeeper.data.Stat`. The zxids are those of the creation, the last value, and the last change of the children. */
+export type WholeStat = Readonly<
+  Record<'czxid' | 'mzxid' | 'pzxid' | 'ctime' | 'mtime' | 'owner', bigint> &
+    Record<'version' | 'cversion' | 'aversion' | 'bytes' | 'children', number>
+>;
+
+function statOfAnswer(answer: JuteReader): WholeStat {
+  const [czxid, mzxid] = [answer.readLong(), answer.readLong()];
+  const [ctime, mtime] = [answer.readLong(), answer.readLong()];
   const [version, cversion, aversion] = [answer.readInt(), answer.readInt(), answer.readInt()];
-  const [owner, , children] = [answer.readLong(), answer.readInt(), answer.readInt()];
-  return { mzxid, version, cversion, aversion, owner, children };
+  const [owner, bytes, children] = [answer.readLong(), answer.readInt(), answer.readInt()];
+  const pzxid = answer.readLong();
+  return { czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner, bytes, children };
+}
+
+/** Needs no right on most releases. */
+export function readStat(connection: Connection, path: string): Promise<Reply<WholeStat>> {
+  return connection.request(operations.exists, [encodeText(path), noWatch], `exists ${path}`, statOfAnswer);
+}
+
+export function readValueWithStat(
+  connection: Connection,
+  path: string,
+): Promise<Reply<{ readonly data: Buffer; readonly stat: WholeStat }>> {
+  return connection.request(operations.getData, [encodeText(path), noWatch], `get ${path}`, (answer) => ({
+    data: Buffer.from(answer.readBytes()),
+    stat: statOfAnswer(answer),
+  }));
 }
 
 /** `mzxid`: the transaction that has last set `value`. `counter`: the number that the next sequential child gets. */

@@ -15,6 +15,8 @@ export type PlannedSteps = Pick<
 
 export interface ExamRequest {
   readonly depth: ExamDepth;
+  /** For `quick`: without digests, compare znodes too, as the deeper checks always do. */
+  readonly comparesZnodes?: true;
   /** The cluster file as the operator has named it, for the commands in the remedies. */
   readonly clusterFile?: string | undefined;
   /** Voters and observers. */

@@ -56,6 +56,8 @@ export const failureSchema = z.object({
     .array(z.object({ command: z.string(), purpose: z.string() }).readonly())
     .readonly()
     .optional(),
+  /** For the code `diverged`: the members that can have the only copy of a write. */
+  withOwnWrites: strings.optional(),
   /** For the code `checks`: the narrower value of `--ignore`, such as `clients` if sessions have not come back. */
   ignoredAs: z.enum(narrowChecks).optional(),
 });

@@ -19,6 +19,12 @@ export const keptDiskSchema = z.object({
 
 export type KeptDisk = Readonly<z.infer<typeof keptDiskSchema>>;
 
+/** What has become of the files of a member after a loss. */
+export type KeptAfterLoss =
+  | { readonly kind: 'kept'; readonly kept: KeptDisk }
+  | { readonly kind: 'no-data' }
+  | { readonly kind: 'not-kept'; readonly reason: string };
+
 /** What a step does to a disk. A start is a danger too: the leader can make the server drop its own transactions. */
 export type DiskUse = 'empty' | 'start';
 

@@ -26,11 +26,20 @@ export const memberFindingSchema = z.object({
   log: z.array(z.string()).readonly(),
 });
 
+export const dataComparisonSchema = z.object({
+  /** What was compared between the members. `znodes`: their values and zxids. Equal counts of nodes do not prove equal data. */
+  dataCompared: z.enum(['digests', 'znodes', 'node-counts', 'nothing']),
+  /** For `znodes`: how many were compared, and what was left out, a clause each. */
+  znodes: z
+    .object({ compared: z.int().min(0), notCompared: z.array(z.string()).readonly() })
+    .readonly()
+    .optional(),
+});
+
 export const memberChecksSchema = z.object({
   /** Whether the checks have also read the newest snapshot and the transaction logs of each member. */
   isDeep: z.boolean(),
-  /** What was compared between the members. Equal counts of nodes do not prove equal data. */
-  dataCompared: z.enum(['digests', 'node-counts', 'nothing']),
+  ...dataComparisonSchema.shape,
   /** The worst first. */
   findings: z.array(memberFindingSchema).readonly(),
   /** What could not be compared between a running server and its files. Absent: nothing. */

@@ -9,7 +9,7 @@ import type { Condition, Expectation } from './expectation.js';
 import type { HostObservation, HostQuestions, HostUnknown, SeedObservation } from './observation.js';
 import type { TaskOutputs } from './task-data.js';
 import type { IgnoredName } from './task-kinds.js';
-import type { RunDisks } from './kept-disk.js';
+import type { KeptAfterLoss, RunDisks } from './kept-disk.js';
 
 /**
  * `unknown` is neither success nor failure. After a broken SSH connection, for example, the script can have done nothing, a
@@ -85,6 +85,8 @@ export interface Platform {
    * what the steps of a plan need. It changes no file and no node. Only a deep one takes longer than 30 s.
    */
   examine(request: ExamRequest, signal: AbortSignal): Promise<Examination>;
+  /** Copies the snapshots and logs of a running or stopped server to a folder on its host, if that leaves the server enough space. */
+  keepFiles(address: Address, signal: AbortSignal): Promise<KeptAfterLoss>;
   /**
    * The platform's own conditions for a gate, such as a recovered Mesos registrar. Changes no file and no server, and takes at
    * most 30 s.

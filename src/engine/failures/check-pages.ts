@@ -1,7 +1,14 @@
 // What each check of the members looks at, and what to do. Text in simple Markdown.
 
-import { backupsAdvice, podDeletionAdvice, purgeAdvice, setAsideAdvice } from '../../model/data-advice.js';
+import {
+  backupsAdvice,
+  keepFilesAdvice,
+  podDeletionAdvice,
+  purgeAdvice,
+  setAsideAdvice,
+} from '../../model/data-advice.js';
 import { emptyQuorumWarning } from '../../model/empty-servers.js';
+import { capital } from '../../model/wording.js';
 import type { CheckCode } from '../contract/check-codes.js';
 import type { FailureEntry } from '../contract/failure.js';
 
@@ -38,8 +45,13 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     meaning: 'A member serves other data than the rest. If it becomes the leader, it can spread them.',
     cause: 'A restore on one member, a start of empty servers beside it, or a fault of ZooKeeper.',
     evidence:
-      'From 3.6: the count of digest mismatches grows with each transaction. Digests cover paths, data and versions, but not ACLs. Without digests: the number of nodes at one zxid, which misses most differences.',
-    remedy: ['Read the nodes that matter to you on each member, and decide which data are right.', rebuild],
+      'From 3.6: the count of digest mismatches grows with each transaction. Digests cover paths, data and versions, but not ACLs. Without digests: the values and zxids of znodes, with an example. Plain `status` compares only their number, which misses most differences.',
+    remedy: [
+      `${capital(keepFilesAdvice('each member that differs'))}. A run that finds such a write has done that.`,
+      'Run `succession status --deep`. It offers a rebuild only for a member that has shown no write of its own.',
+      'Otherwise read the znodes that it names on each member, and decide which data are right. If two members have created a znode at different zxids, the later one was usually acknowledged.',
+      'If the data of the others are right, run `succession apply --rebuild HOST`, which keeps the files of that host. If those of HOST are right, run `succession recover --from-disk HOST`, or on DC/OS read `succession help lost-quorum-on-dcos`.',
+    ],
   },
   'data-unwritable': {
     meaning:

@@ -1,9 +1,12 @@
 // Explains each failure of the engine itself: the cluster, the journal or the lock is not as the run needs
 // it. docs/reference/failures.md is generated from these entries.
 
-import { setAsideAdvice } from '../../model/data-advice.js';
+import { keepFilesAdvice, setAsideAdvice } from '../../model/data-advice.js';
 import { emptyQuorumWarning, emptyServersGuide } from '../../model/empty-servers.js';
 import type { FailureEntry, RunFailureCode } from '../contract/failure.js';
+import { capital } from '../../model/wording.js';
+
+const keepFirst = `${capital(keepFilesAdvice('each member that can have the writes'))}. The failure names the members for which the run has done that.`;
 
 const goOnWithout =
   'If the member can’t be repaired now, `succession resume --down HOST` or `succession rollback --down HOST` goes on without it, except in a run of `--replicas`.';
@@ -132,13 +135,15 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   },
   diverged: {
     meaning:
-      'The digest mismatches of a server grow with each write: its data differ from those of the leader. If that holds for all followers, the leader is probably the one that is wrong, and the failure names it.',
+      'The data of a server differ from those of the others: its digest mismatches grow with each write, or its znodes have other values or zxids. If all followers count mismatches, the leader is probably the one that is wrong, and the failure names it.',
     cause:
-      'It has writes that were never committed, or its disk is faulty. The stage can’t rebuild it: it leads, several servers differ, or no order of the remaining steps is proved with a rebuild.',
+      'It has writes that were never committed, or its disk is faulty. The stage can’t rebuild it: it leads, several servers differ, it can have the only copy of a write, or no order of the remaining steps is proved with a rebuild.',
     responsible: 'cluster',
-    evidence: 'Two readings of the counter, on the server and on the leader.',
+    evidence:
+      'Two readings of the counter, on the server and on the leader. Without digests: a znode that differs.',
     remedy: [
-      'Read the znodes that matter to you on each member, and decide which data are right.',
+      keepFirst,
+      'Run `succession status --deep`, read the znodes that matter to you on each member, and decide which data are right.',
       'End the run, because it holds the lock: `succession runs --abandon RUN`. If it has begun to change the server list, stop the wrong server instead, and run `succession rollback RUN --down HOST`.',
       'Give each wrong server the data of the others, also if it leads: `succession apply --rebuild HOST`. That keeps a disk that differs.',
       'Apply the change again.',
@@ -247,11 +252,13 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   },
   'lost-writes': {
     meaning: 'A member lacks a write that was acknowledged to the write probe.',
-    cause: 'This must never happen: the proof, or its model of ZooKeeper, is wrong.',
+    cause:
+      'A fault of ZooKeeper that this release of Succession does not avoid, or a disk that has lost data. `succession status` names a release of ZooKeeper with a known loss.',
     responsible: 'tool',
     evidence: 'The members, the number of writes that each lacks, and examples.',
     remedy: [
-      'Keep every disk, also those of removed members.',
+      keepFirst,
+      'Start no stopped member before that, and keep the disks of removed members. A member that does not serve is the most likely to have the writes, and drops them when it joins.',
       'Compare the members with `succession status --deep`.',
       'Report it, with the files that `succession help report-a-bug` lists.',
     ],

@@ -170,7 +170,13 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
       return `${countWords(acknowledged, 'acknowledged write')}${since} looked up on ${countWords(members.length, 'member')}: ${lost} lost`;
     },
   },
-  'run-finished': { level: 'info', message: () => 'finished' },
+  'run-finished': {
+    level: 'info',
+    message: ({ verdict }) =>
+      verdict?.failures[0] === undefined
+        ? 'finished'
+        : `finished, but the ensemble is failing: ${verdict.failures.join('; ')}`,
+  },
   'run-abandoned': { level: 'info', message: ({ by, reason }) => `abandoned by ${by}: ${reason}` },
 };
 

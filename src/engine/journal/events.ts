@@ -19,6 +19,7 @@ import { narrowChecks, taskKinds } from '../contract/task-kinds.js';
 import { runSettingsSchema } from '../contract/settings.js';
 import { stepKinds } from '../../model/stage.js';
 import { planSchema, shortcutsSchema, stageSchema } from '../../planner/plan.js';
+import { finalVerdictSchema } from '../contract/final-verdict.js';
 import { keptDiskSchema } from '../contract/kept-disk.js';
 import { pendingChangeSchema, processComparisonSchema } from '../contract/process-schemas.js';
 
@@ -258,7 +259,12 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
   /** The data of the server on `host` differ from the leader's, so it will start again from an empty disk. */
   event('reseed', { stage, host: address, evidence: z.string() }),
   /** A step has kept the files of a member. Releases before 0.4.0 can't read this line, and say so. */
-  event('disk-kept', { schema: z.literal('succession.journal/9'), kept: keptDiskSchema }),
+  event('disk-kept', {
+    schema: z.literal('succession.journal/9'),
+    kept: keptDiskSchema,
+    /** The run has copied the files because writes were lost, or the data of the members differed. */
+    afterLoss: z.literal(true).optional(),
+  }),
   /** The run is about to restart the Mesos master on `host`, which is elected but does not work. */
   event('mesos-restart', { schema: z.literal('succession.journal/9'), host: address }),
   /**
@@ -316,7 +322,8 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     acknowledged: count,
     members: z.array(lostWritesSchema).readonly(),
   }),
-  event('run-finished', { mesos }),
+  /** `verdict`: absent after a recovery or a restore, and before Succession 0.6.0. */
+  event('run-finished', { mesos, verdict: finalVerdictSchema.optional() }),
   event('run-abandoned', { by: z.string(), reason: z.string() }),
 ]);
 

@@ -191,6 +191,8 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       draft.processes = [...(draft.processes ?? []), record];
       return;
     case 'disk-kept':
+      if (record.afterLoss) draft.keptAfterLoss = [...(draft.keptAfterLoss ?? []), record.kept.host];
+      return;
     case 'seeds-given-up':
       return;
     case 'members-given-up':
@@ -208,6 +210,7 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       draft.verifiedWrites = { acknowledged: record.acknowledged, members: record.members };
       return;
     case 'run-finished':
+      if (record.verdict) draft.verdict = record.verdict;
       return setStatus(draft, 'finished');
     case 'run-abandoned':
       return setStatus(draft, 'abandoned');

@@ -8,6 +8,7 @@ import type { ServerReport } from '../../model/server-report.js';
 import { observersAtEnd } from '../../planner/observer-changes.js';
 import type { ObserverChange, Stage } from '../../planner/plan.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
+import type { FinalVerdict } from '../contract/final-verdict.js';
 import type { Failure } from '../contract/failure.js';
 import type {
   GateEvidence,
@@ -141,6 +142,10 @@ export interface RunState extends Pick<
   /** What the servers reported when the run stopped. Empty if they were not asked, or if the run has gone on. */
   readonly serversAtStop: readonly ServerReport[];
   readonly verifiedWrites: Pick<RecordOf<'writes-verified'>, 'acknowledged' | 'members'> | null;
+  /** The members whose files the run has copied after a loss. Absent: none. */
+  readonly keptAfterLoss?: readonly Address[];
+  /** What the checks of `status` have found at the end. Absent: they have not run. */
+  readonly verdict?: FinalVerdict;
   /** The number of records in the journal. */
   readonly records: number;
 }
@@ -239,6 +244,11 @@ export function hasChangedCluster({ stages, tasks, undoes }: RunState): boolean 
  */
 export function areWritesVerified({ verifiedWrites }: RunState): boolean {
   return verifiedWrites !== null && verifiedWrites.members.every((member) => member.lost === 0);
+}
+
+/** Whether `status` has said "Failing" at the end of the run. */
+export function isFailing({ verdict }: { readonly verdict?: FinalVerdict | undefined }): boolean {
+  return verdict !== undefined && verdict.failures.length > 0;
 }
 
 /** Whether the cluster's lock must name this run. A run keeps the lock from its first change until it has verified its writes. */

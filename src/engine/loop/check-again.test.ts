@@ -15,6 +15,9 @@ import { startRun, resumeRun } from '../lifecycle/lifecycle.js';
 import { preflight } from '../observe/preflight.js';
 
 const trials = trialsFolder();
+/** The checks before a step and at the end of a run do not ask about new members. */
+const isForPlan = ({ added }: ExamRequest): boolean => added !== undefined;
+
 test('no step of the next stage is taken, and the run resumes after the repair', async () => {
   const trial = await exampleTrial(trials, 'the worked example', '3.8.0');
   const [first = expect.fail('no stage')] = trial.plan.stages;
@@ -22,7 +25,7 @@ test('no step of the next stage is taken, and the run resumes after the repair',
   const depths: string[] = [];
   const examine: Platform['examine'] = async (asked) => {
     const { depth, members } = asked;
-    if (depth === 'hosts') return examined(asked);
+    if (!isForPlan(asked)) return examined(asked);
     depths.push(depth);
     const findings = members.includes(added)
       ? [memberFinding('disk-full', added, 'no room', 'free space')]
@@ -54,7 +57,7 @@ test.each([
     const [ports, request] = trial.session();
     const depths: string[] = [];
     const examine: Platform['examine'] = async (asked) => {
-      if (asked.depth !== 'hosts') depths.push(asked.depth);
+      if (isForPlan(asked)) depths.push(asked.depth);
       return examined(asked);
     };
     const backup: Task = {

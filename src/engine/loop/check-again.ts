@@ -32,6 +32,8 @@ export type MembersChecked =
  * run would keep it down.
  */
 export async function checkMembersAgain(run: Run, stage: Stage, memory: Memory): Promise<MembersChecked> {
+  // The deep check reads more znodes than this one.
+  const ofPreflight = memory.preflightCheck?.withOtherData ?? [];
   if (takePreflightCheck(run, memory)) return { kind: 'ready', withOtherData: [] };
   const { log, platform, signal } = run;
   let unreadSinceMs: number | undefined;
@@ -53,7 +55,12 @@ export async function checkMembersAgain(run: Run, stage: Stage, memory: Memory):
   const { readiness, withOtherData } = await examineFor(
     platform,
     rest,
-    { depth: 'quick', clusterFile: state.clusterFile, givenUpDisks: state.options?.givenUpDisks },
+    {
+      depth: 'quick',
+      comparesZnodes: true,
+      clusterFile: state.clusterFile,
+      givenUpDisks: state.options?.givenUpDisks,
+    },
     signal,
     async (attempts, unread) => {
       if (attempts === 1)
@@ -65,7 +72,8 @@ export async function checkMembersAgain(run: Run, stage: Stage, memory: Memory):
     },
   );
   const { faults } = readiness;
-  if (faults.length === 0 || signal.aborted) return { kind: 'ready', withOtherData };
+  if (faults.length === 0 || signal.aborted)
+    return { kind: 'ready', withOtherData: [...new Set([...ofPreflight, ...withOtherData])] };
   return { kind: 'stopped', failure: notReady(faults, `members that are ready for stage ${stage.number}`) };
 }
 

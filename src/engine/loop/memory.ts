@@ -22,6 +22,10 @@ export interface Memory {
   preflightCheck: PassedCheck | null;
   /** The constant counts of wrong digests at the last gate, without the host of the step after it. */
   digests: Map<Address, DigestTrack>;
+  /** When the data of the members were last compared: see `compare-members.ts`. */
+  compared: { readonly stage: number; readonly epoch: number | null; readonly starts: number } | null;
+  /** Whether that comparison had digests. A server with `digest.enabled=false` also reports a count of wrong ones. */
+  hasDigests: boolean;
   /** When this process began its last step, by `elapsedMs`. */
   stepBegunMs: number | null;
   /** The unread members for which the next step waits, and since when by `elapsedMs`. */
@@ -43,6 +47,8 @@ export function emptyMemory(): Memory {
     owedEpoch: null,
     preflightCheck: null,
     digests: new Map(),
+    compared: null,
+    hasDigests: false,
     stepBegunMs: null,
     unread: null,
     provedFaults: null,

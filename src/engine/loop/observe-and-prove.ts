@@ -26,6 +26,7 @@ import type { StateReading } from '../observe/stage-reading.js';
 import { type ProvedRest, statesAfter } from '../run/prove-rest.js';
 import type { Run } from '../run/run.js';
 import { isQuietTimeDue } from '../tasks/quiet-time.js';
+import { compareMembers } from './compare-members.js';
 import type { Memory } from './memory.js';
 import { recordDeviations, recordProgress } from './record-progress.js';
 import { waysToSameData } from './other-data.js';
@@ -113,7 +114,20 @@ export async function observeAndProve(run: Run, loop: StageLoop): Promise<Round>
   memory.digests = new Map(gate.digests);
   if (isCopyOutdated(stageState, gate.evidence.leader)) return { kind: 'copy-outdated' };
   if (hasIdleMemberJoined(run, stageState, gate)) return { kind: 'down-member-changed' };
+  return compareAndProve(run, loop, reading, gate);
+}
 
+async function compareAndProve(
+  run: Run,
+  loop: StageLoop,
+  reading: KnownState,
+  gate: PassedGate,
+): Promise<Round> {
+  const { stageState } = reading;
+  const differing = await compareMembers(run, loop, stageState, gate);
+  if (run.signal.aborted) return { kind: 'aborted' };
+  if (differing !== null)
+    return explainOtherData(run, loop.stage, stageState, { ...differing, leader: gate.evidence.leader });
   return proveAfterGate(run, loop, reading, gate);
 }
 
@@ -258,9 +272,20 @@ async function explainFailedGate(
     memory.downChanges += 1;
     return { kind: 'down-member-changed' };
   }
-  if (failure.code !== 'diverged') return { kind: 'unsafe', failure };
-  const advised = { ...failure, commands: waysToSameData(run.log.state(), stage, about) };
-  const host = reseedable(run.log.state(), stage, stageState, about, leader);
+  return failure.code === 'diverged'
+    ? explainOtherData(run, stage, stageState, gate)
+    : { kind: 'unsafe', failure };
+}
+
+async function explainOtherData(
+  run: Run,
+  stage: Stage,
+  stageState: StageState,
+  { failure, about, leader }: Pick<FailedGate, 'failure' | 'about' | 'leader'>,
+): Promise<Round> {
+  const mayRebuild = failure.withOwnWrites === undefined;
+  const advised = { ...failure, commands: waysToSameData(run.log.state(), stage, about, mayRebuild) };
+  const host = mayRebuild ? reseedable(run.log.state(), stage, stageState, about, leader) : null;
   if (host === null) return { kind: 'unsafe', failure: advised };
   const rest = await prove(run, stage, asReseeded({ ...stageState, leader }, host));
   return { kind: 'data-differ', host, failure: advised, rest };

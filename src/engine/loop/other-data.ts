@@ -11,16 +11,20 @@ import { isRollback, type RunState, stepsTakenIn } from '../journal/run-state.js
 /**
  * A rebuild compares and keeps the files of `hosts`, but it needs the lock, and one server list on all members. A plain rollback would stop at
  * the same alarm. So a stage that has begun to change the list must end without these members. No pod can be given up.
+ * Without `mayRebuild`, they can have the only copy of a write, and no rebuild is offered.
  */
 export function waysToSameData(
   state: RunState,
   stage: Stage,
   hosts: readonly Address[],
+  mayRebuild: boolean,
 ): readonly OfferedCommand[] {
   const { run, plan, clusterFile } = state;
   const hasBegun = isRollback(state) || stepsTakenIn(state, stage).some(({ step }) => step.kind !== 'seed');
   if (!hasBegun || sameEnsemble(stage.from, stage.ensemble) || workOn(plan.platform, stage).kind === 'resize')
-    return rebuildAfter({ kind: 'abandon', run }, hosts, clusterFile);
+    return mayRebuild
+      ? rebuildAfter({ kind: 'abandon', run }, hosts, clusterFile)
+      : [offer({ kind: 'abandon', run }, 'to repair the data, first end this run')];
   const names = formatList(hosts);
   const lost = hosts.map((address) => ({ address, condition: 'down' }) as const);
   const without = (kind: RunDirection, purpose: string): OfferedCommand =>
@@ -33,6 +37,14 @@ export function waysToSameData(
     ...(isRollback(state)
       ? []
       : [without('resume', `or, after that stop, finish the stage without ${names}`)]),
-    offer(rebuildOf(hosts), `after the end of this run, rebuild ${names}, if still a member`, clusterFile),
+    ...(mayRebuild
+      ? [
+          offer(
+            rebuildOf(hosts),
+            `after the end of this run, rebuild ${names}, if still a member`,
+            clusterFile,
+          ),
+        ]
+      : []),
   ];
 }

@@ -1,10 +1,11 @@
 // Executes a plan: for each stage its approval, the tasks before it, its steps and the tasks after it. At the end the
-// run verifies every acknowledged write and releases the cluster's lock. `run-stage.ts` has the loop over the steps.
+// run verifies every acknowledged write, checks the members, and releases the cluster's lock. `run-stage.ts` has the loop over the steps.
 
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import { goneIn, notRebuiltYet } from '../../planner/stage-state.js';
 import { rollingWorkOf, workOn } from '../../planner/work/stage-work.js';
+import type { FinalVerdict } from '../contract/final-verdict.js';
 import type { Task } from '../contract/task.js';
 import type { TaskPlace } from '../contract/task-data.js';
 import { writing } from '../journal/journal.js';
@@ -24,6 +25,8 @@ import { awaitStageApproval, needsStageApproval, showServicesDuring } from '../t
 import { doTasks } from '../tasks/run-tasks.js';
 import { checkMembersAgain, ignoringDataOf } from './check-again.js';
 import { confirmingObservers } from './confirm-restarts.js';
+import { finalVerdict } from '../tasks/final-check.js';
+import { withKeptFiles } from '../tasks/keep-after-loss.js';
 import { soak } from '../tasks/soak.js';
 import { verifyWrites } from '../tasks/verify-writes.js';
 import { emptyMemory, type Memory } from './memory.js';
@@ -48,11 +51,17 @@ export function execute(run: Run, memory: Memory = emptyMemory()): Promise<RunEn
 
 async function runToEnd(run: Run, memory: Memory): Promise<RunEnd> {
   const afterStages = areWritesVerified(run.log.state()) ? finished : await runAndVerify(run, memory);
-  const end = afterStages.kind === 'finished' ? await leaveCluster(run) : afterStages;
+  const end = afterStages.kind === 'finished' ? await judgeAndLeave(run) : afterStages;
   if (end.kind === 'finished' || end.kind === 'lock-lost') return end;
   if (end.kind === 'paused')
     return recordEnd(run, { ...end, reason: end.reason + commandNote(run.log.state()) });
   return recordEnd(run, { ...end, failure: await withNextCommands(run, run.log.state(), end.failure) });
+}
+
+/** A failing ensemble does not keep the run open: all its steps are done, and each repair needs the lock. */
+async function judgeAndLeave(run: Run): Promise<RunEnd> {
+  const verdict = await finalVerdict(run);
+  return verdict === null ? pausedBy('abort') : leaveCluster(run, verdict);
 }
 
 /** To end the operator's command could break a package manager, so a run that stops at once leaves it running. */
@@ -80,7 +89,7 @@ async function runAndVerify(run: Run, memory: Memory): Promise<RunEnd> {
   }
   // A process that has taken over the lock can have finished the run and deleted the probe's nodes.
   const lock = await confirmLock(run);
-  return lock.kind === 'finished' ? verifyWrites(run) : lock;
+  return lock.kind === 'finished' ? withKeptFiles(run, await verifyWrites(run)) : lock;
 }
 
 /** A run that does not finish leaves no server running that it has started with a wrong server list. */
@@ -94,6 +103,10 @@ export async function withoutWrongServers(run: Run, end: RunEnd): Promise<RunEnd
   return failure === null ? end : { kind: 'stopped', failure };
 }
 
+async function afterStage(run: Run, end: RunEnd): Promise<RunEnd> {
+  return withoutWrongServers(run, await withKeptFiles(run, end));
+}
+
 async function runStages(run: Run, memory: Memory): Promise<RunEnd> {
   const { plan, undoes } = run.log.state();
   // A stage that a rollback undoes gets no further steps and no tasks.
@@ -103,7 +116,7 @@ async function runStages(run: Run, memory: Memory): Promise<RunEnd> {
     if (end.kind !== 'finished') return end;
   }
   const last = plan.stages.at(-1);
-  return last === undefined ? finished : runEnding(run, last, stages);
+  return last === undefined ? finished : withKeptFiles(run, await runEnding(run, last, stages));
 }
 
 /** The tasks after the last stage, with the soak between them. */
@@ -126,14 +139,14 @@ async function runWithTasks(
   const prepared: Prepared = isOpen
     ? await prepareStage(given, stage, memory)
     : { kind: 'ready', run: given };
-  if (prepared.kind === 'ended') return withoutWrongServers(given, prepared.end);
+  if (prepared.kind === 'ended') return afterStage(given, prepared.end);
   const { run } = prepared;
   const tasksAfter = run.runTasks?.afterStage(stage, next?.ensemble ?? null) ?? [];
   const defersStability = tasksAfter.every((task) => task.isAboutClients) && beginsWithCopy(next);
   return checkDuringLastGate(run, tasksAfter, async ({ tasks, lastGateRun }) => {
     const end = isOpen ? await runStage(run, { stage, memory, lastGateRun, defersStability }) : finished;
-    if (end.kind !== 'finished') return explained(run, stage, await withoutWrongServers(run, end));
-    return withoutWrongServers(
+    if (end.kind !== 'finished') return explained(run, stage, await afterStage(run, end));
+    return afterStage(
       run,
       await confirmingObservers(run, stage, () =>
         runTasks(run, stage, { when: 'after-stage', stage: stage.number }, tasks),
@@ -203,7 +216,7 @@ export async function runTasks(
  * Deletes the nodes of the write probe and releases the lock. If the release has no answer, the run only pauses: a lock
  * that stays would block every later run, and `resume` releases it.
  */
-export async function leaveCluster(run: Run): Promise<RunEnd> {
+export async function leaveCluster(run: Run, verdict?: FinalVerdict): Promise<RunEnd> {
   const { purpose, plan } = run.log.state();
   const gone = notRebuiltYet(plan.gone, plan.stages);
   const lock = await confirmLock(run);
@@ -219,7 +232,7 @@ export async function leaveCluster(run: Run): Promise<RunEnd> {
     const reason = "everything is done, but the cluster's lock could not be released";
     return { kind: 'paused', reason, seen: [released.reason] };
   }
-  await run.log.append({ kind: 'run-finished' });
+  await run.log.append({ kind: 'run-finished', ...(verdict && { verdict }) });
   return finished;
 }
 

@@ -39,6 +39,7 @@ function election(rolesAt: (nowMs: number) => Roles, hanging?: string) {
     observeHost: unused,
     perform: unused,
     examine: unused,
+    keepFiles: unused,
     furtherConditions: unused,
     roundTrip: unused,
     seeds: null,

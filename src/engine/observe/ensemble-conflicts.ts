@@ -24,6 +24,12 @@ export const conflictKinds = [
 ] as const;
 
 /**
+ * In ms, before conflicts are observed again. After an election, two members can report that they lead for
+ * one tick, and a follower reports the old epoch until the next transaction.
+ */
+export const conflictRecheckMs = 2500;
+
+/**
  * One contradiction. Some last only for seconds after an election, so observe twice before you report one.
  */
 export interface EnsembleConflict {

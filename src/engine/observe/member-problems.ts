@@ -52,7 +52,7 @@ export interface ExaminedPlan {
 export async function examineFor(
   platform: Pick<Platform, 'examine' | 'observeHost' | 'observeService'>,
   plan: RemainingPlan,
-  request: Pick<ExamRequest, 'depth' | 'say' | 'clusterFile' | 'plan' | 'givenUpDisks'>,
+  request: Pick<ExamRequest, 'depth' | 'comparesZnodes' | 'say' | 'clusterFile' | 'plan' | 'givenUpDisks'>,
   signal: AbortSignal,
   readsAgain: (attempts: number, unread: readonly Address[]) => boolean | Promise<boolean> = (attempts) =>
     attempts < 2,

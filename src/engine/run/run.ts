@@ -44,6 +44,8 @@ export interface Run extends GatePorts {
   /** Where a person approves steps. Without it, a run that needs an approval pauses. */
   readonly approvalChannel?: ApprovalChannel;
   readonly onTaskProgress?: (progress: TaskProgress) => void;
+  /** Gets a sentence every few seconds during a long wait or check. */
+  readonly note?: (text: string) => void;
   /** Gets what a step needs from a person. */
   readonly onRequest?: (text: string) => void;
   /** Receives the state of the servers during tasks and approvals. At other times the gates report it. */

@@ -30,6 +30,8 @@ export function simulatedPlatform(servers: SimulatedServers): Platform {
     observeHost: async (address, _signal, questions) => hostOf(servers, address, questions),
     examine: async (request) =>
       simulatedExamination(servers, request, (address) => simulatedService(servers, address)),
+    // A simulated server has no files.
+    keepFiles: async () => ({ kind: 'no-data' }),
     furtherConditions: async () => [],
     dependent: null,
     seeds: {

@@ -1,6 +1,7 @@
 // Observes a live cluster: members, leader and versions.
 
 import { compareVersions } from '../../model/change/upgrade.js';
+import { conflictRecheckMs } from '../../engine/observe/ensemble-conflicts.js';
 import { isServerRunning } from '../../engine/contract/observation.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import {
@@ -94,12 +95,6 @@ export function observeCluster(cluster: LiveCluster, stop?: AbortSignal): Promis
     takeSnapshot(cluster.platformFor([]), cluster.hosts.listed, signal, [], { boot: true }),
   );
 }
-
-/**
- * In ms, before conflicts are observed again. After an election, two members can report that they lead for
- * one tick, and a follower reports the old epoch until the next transaction.
- */
-export const conflictRecheckMs = 2500;
 
 /** Observes a cluster. Throws when two members lead, also the second time: no plan is safe then. */
 async function withOneLeader(cluster: LiveCluster, stop: AbortSignal): Promise<ClusterSnapshot> {

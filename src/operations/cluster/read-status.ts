@@ -3,6 +3,7 @@
 import type { ReachabilityMonitor } from '../../clients/reachability-monitor.js';
 import type { ServiceStatus } from '../../engine/contract/service-status.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
+import { conflictRecheckMs } from '../../engine/observe/ensemble-conflicts.js';
 import { type Address, addressesIn, addressOf } from '../../model/ensemble.js';
 import { withFittingRemedies } from '../../output/status/fit-remedies.js';
 import { clusterStatus, withChecks, withServices } from '../../output/status/status.js';
@@ -15,7 +16,7 @@ import { pause } from '../../remote/pause.js';
 import { refuseIfAborted } from '../problem.js';
 import { deadline, deepCheckLimitMs } from './cluster.js';
 import { type LocalRuns, noLocalRuns } from './local-runs.js';
-import { conflictRecheckMs, isReachable, observeCluster } from './observe-cluster.js';
+import { isReachable, observeCluster } from './observe-cluster.js';
 import { type Survey, surveyCluster, type SurveyPorts } from './survey-cluster.js';
 import type { MemberChecks } from '../../engine/contract/member-checks.js';
 

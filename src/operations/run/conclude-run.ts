@@ -3,7 +3,7 @@
 import type { LockHolder } from '../../engine/contract/cluster-lock.js';
 import type { Failure } from '../../engine/contract/failure.js';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
-import type { RunState } from '../../engine/journal/run-state.js';
+import { isFailing, type RunState } from '../../engine/journal/run-state.js';
 import type { LifecycleEnd } from '../../engine/lifecycle/lifecycle.js';
 import { type Ensemble, sameEnsemble } from '../../model/ensemble.js';
 import type { RunReport } from '../../output/report/report.js';
@@ -21,6 +21,8 @@ import type { OperationContext } from '../operate.js';
 /** How an operation has left a run. `run` is the name for `resume` and `rollback`. */
 export type RunOutcome = { readonly run: string } & (
   | { readonly kind: 'finished'; readonly report: RunReport; readonly state: RunState }
+  /** The run has finished, but `status` says "Failing". `report.verdict` has the reasons. */
+  | { readonly kind: 'failing'; readonly report: RunReport; readonly state: RunState }
   /** The operator has paused or aborted the run. It keeps the cluster's lock until it is continued. */
   | { readonly kind: 'paused'; readonly reason: string }
   /** A check or a step has failed. The run can be resumed or rolled back. */
@@ -60,7 +62,7 @@ export async function concludeRun(
       await updateClusterFile(context, folder, state);
       const report = await reportOfRun(folder, state);
       await keepReport(folder, report);
-      return { ...end, run, report, state };
+      return isFailing(state) ? { kind: 'failing', run, report, state } : { ...end, run, report, state };
     }
     case 'already-over':
       // The process of the run can have died between its last record and this update.

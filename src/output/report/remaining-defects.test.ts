@@ -25,8 +25,9 @@ async function reportWith(findings: readonly MemberFinding[]) {
     faults: 0,
   });
   const trial = await trials.of(plan, {});
+  const isLeft = ({ host }: MemberFinding): boolean => host !== zk2 || trial.cluster.actions.length === 0;
   const examine: Platform['examine'] = async (asked) =>
-    examined(asked, asked.depth === 'deep' ? findings : []);
+    examined(asked, asked.depth === 'deep' ? findings.filter(isLeft) : []);
   const [ports, request] = trial.session();
   const end = await startRun({ ...ports, platform: { ...ports.platform, examine } }, request);
   expect(end.kind).toBe('finished');

@@ -120,6 +120,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
       ...state.verifiedWrites,
       lost: state.verifiedWrites.members.reduce((sum, member) => sum + member.lost, 0),
     },
+    ...(state.verdict && { verdict: state.verdict }),
     deviations: state.deviations.flatMap((deviation) => eventMessage(deviation, state) ?? []),
     ...(unneeded.length > 0 && { unneededSteps: unneeded }),
     ...(state.lost.length === 0 ? {} : { lost: { members: state.lost, commands: repairsAfter(state) } }),

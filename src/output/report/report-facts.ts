@@ -2,6 +2,8 @@
 
 import { capital, countWords, formatList } from '../../model/wording.js';
 import { duration } from '../../model/duration.js';
+import { effectOfCode, isCheckCode } from '../../engine/contract/check-codes.js';
+import { comparisonSentences } from '../status/check-findings.js';
 import { isSoakRequest } from '../../engine/journal/soak-state.js';
 import type { Answer, Fact } from '../text/document.js';
 import { activityFacts } from './mesos-activity.js';
@@ -59,7 +61,7 @@ function soakNotes({ tasks, approvals }: RunReport): readonly string[] {
   return [`${duration(watchedMs)} of that was the soak${ended}`];
 }
 
-function dataAnswer({ verifiedWrites, total, keptDisks = [] }: RunReport): Answer {
+function dataAnswer({ verifiedWrites, verdict, total, keptDisks = [] }: RunReport): Answer {
   if (verifiedWrites === null)
     return {
       text: 'Not verified yet',
@@ -72,7 +74,15 @@ function dataAnswer({ verifiedWrites, total, keptDisks = [] }: RunReport): Answe
       more: 'Keep every disk, also of removed members.',
       tone: 'bad',
     };
-  const lookedUp = `${countWords(acknowledged, 'write')} of the run’s own probe looked up on ${countWords(members.length, 'member')}.`;
+  const { dataCompared = 'nothing', znodes, defects = [] } = verdict ?? {};
+  const lookedUp = `${countWords(acknowledged, 'write')} of the run’s own probe looked up on ${countWords(members.length, 'member')}. ${comparisonSentences({ dataCompared, znodes })}`;
+  if (defects.some(({ code }) => isCheckCode(code) && effectOfCode[code] === 'other-data'))
+    return {
+      text: 'Writes are missing on members',
+      more: `Keep every disk, also of removed members. ${lookedUp}`,
+      tone: 'bad',
+    };
+  const isCompared = dataCompared === 'digests' || znodes?.notCompared.length === 0;
   if (keptDisks.length > 0 && total.acknowledged <= acknowledged) {
     const hosts = formatList([...new Set(keptDisks.map(({ host }) => host))]);
     const isCertain = keptDisks.some(({ history }) => history === 'other');
@@ -82,7 +92,8 @@ function dataAnswer({ verifiedWrites, total, keptDisks = [] }: RunReport): Answe
       ...(isCertain && { tone: 'warn' }),
     };
   }
-  if (total.acknowledged <= acknowledged) return { text: 'No write lost', more: lookedUp };
+  if (total.acknowledged <= acknowledged)
+    return { text: isCompared ? 'No write lost' : 'No write of the probe lost', more: lookedUp };
   return {
     text: 'Verified only in part',
     more: `${lookedUp} ${total.acknowledged - acknowledged} earlier ones were not, as after --force or in a copy of the run. Check your own data.`,

@@ -12,6 +12,7 @@ import { lostWritesSchema } from '../../model/write-probe.js';
 import { taskKinds } from '../../engine/contract/task-kinds.js';
 import { recoverySchema } from '../../planner/recovery/recovery.js';
 import { moveSchema } from '../../planner/work/move.js';
+import { finalVerdictSchema } from '../../engine/contract/final-verdict.js';
 import { keptDiskSchema } from '../../engine/contract/kept-disk.js';
 import { restoreSchema } from '../../planner/restore/restore.js';
 
@@ -216,6 +217,8 @@ export const reportSchema = z.object({
       members: z.array(lostWritesSchema).readonly(),
     })
     .nullable(),
+  /** What the checks of `status` have found at the end. Absent: they have not run. */
+  verdict: finalVerdictSchema.optional(),
   deviations: strings,
   /** Planned steps that the run has left out, such as `fence zk2: already done`. Absent: none. */
   unneededSteps: strings.optional(),

@@ -51,21 +51,27 @@ export function toDoAnswer(report: RunReport): Answer {
 }
 
 /** Plain `status` reads no transaction log, so it can call such a member healthy. */
-function withDefects({ defects = [], clusterFile }: RunReport, other: Answer): Answer {
-  if (defects.length === 0) return other;
+function withDefects({ defects: atStart = [], verdict, clusterFile }: RunReport, other: Answer): Answer {
+  const { defects: atEnd = [], failures = [] } = verdict ?? {};
+  const defects = [
+    ...atEnd,
+    ...atStart.filter(({ code, host }) => !atEnd.some((one) => one.code === code && one.host === host)),
+  ];
+  if (defects.length + failures.length === 0) return other;
   const hostsOf = (some: typeof defects): string => formatList([...new Set(some.map(({ host }) => host))]);
-  const repair = `Repair ${hostsOf(defects)}`;
+  const repair = `Repair ${hostsOf(defects) || 'the ensemble'}`;
   const sentences = new Set(
     defects.map(({ code, seen, remedy }) => {
       const alike = defects.filter((one) => one.seen === seen && one.remedy === remedy);
       return `The run has not repaired a defect of ${hostsOf(alike)}: ${seen} (${code}). ${capital(remedy)}.`;
     }),
   );
+  const failing = failures.length === 0 ? [] : [`Failing: ${failures.join('; ')}.`];
   const check = `Check with ${spell({ kind: 'status', isDeep: true }, clusterFile)}.`;
   return {
     text: other.text === 'Nothing' ? repair : `${repair}. ${other.text}`,
-    more: [...sentences, check, other.more].join(' '),
-    tone: 'warn',
+    more: [...failing, ...sentences, check, other.more].join(' '),
+    tone: failing.length === 0 ? 'warn' : 'bad',
   };
 }
 

@@ -116,14 +116,30 @@ function blocksOf([first, ...others]: readonly MemberFinding[]): readonly Block[
   ];
 }
 
-const comparisons: Readonly<Record<MemberChecks['dataCompared'], string>> = {
-  digests: 'The data were compared by their digests.',
-  'node-counts': 'The data were compared only by the number of znodes, not by digests.',
-  nothing: 'The data of the members were not compared.',
-};
+/** How the data of the members were compared, and what was left out. */
+export function comparisonSentences({
+  dataCompared,
+  znodes,
+}: Pick<MemberChecks, 'dataCompared' | 'znodes'>): string {
+  switch (dataCompared) {
+    case 'digests':
+      return 'The data were compared by their digests.';
+    case 'znodes': {
+      const { compared = 0, notCompared = [] } = znodes ?? {};
+      const rest = notCompared.length === 0 ? '' : ` Not compared: ${notCompared.join('; ')}.`;
+      return `The data were compared by the values and zxids of ${countWords(compared, 'znode')}.${rest}`;
+    }
+    case 'node-counts':
+      return 'The data were compared only by the number of znodes, not by digests.';
+    case 'nothing':
+      return 'The data of the members were not compared.';
+  }
+}
 
-function scopeSentence({ dataCompared, isDeep, findings }: MemberChecks): string {
-  if (!isDeep) return `${comparisons[dataCompared]} --deep also reads snapshots and logs.`;
+function scopeSentence(checks: MemberChecks): string {
+  const { dataCompared, isDeep, findings } = checks;
+  const more = dataCompared === 'digests' || dataCompared === 'znodes' ? '' : 'znodes, ';
+  if (!isDeep) return `${comparisonSentences(checks)} --deep also reads ${more}snapshots and logs.`;
   const exception = findings.some(({ effect }) => effect === 'unchecked') ? ', except as noted above' : '';
-  return `${comparisons[dataCompared]} Snapshots and transaction logs were read on each member that answers and has data${exception}.`;
+  return `${comparisonSentences(checks)} Snapshots and transaction logs were read on each member that answers and has data${exception}.`;
 }

@@ -2,17 +2,27 @@
 
 import { runningWithoutService } from '../../engine/observe/idle-members.js';
 import { type Ensemble, idOf, sameEnsemble } from '../../model/ensemble.js';
-import { familyOf } from '../../model/family.js';
+import { hazardWords, firstReleaseWithoutLoss, knownLossIn } from '../../model/releases.js';
 import { firstOf, formatList } from '../../model/wording.js';
 import { conditionOf } from '../../model/member-condition.js';
 import { ensembleConflicts } from '../../engine/observe/ensemble-conflicts.js';
-import { type EnsembleHealth, ensembleHealth, type Writes } from '../../engine/observe/ensemble-health.js';
+import { healthIn } from '../../engine/observe/cluster-failures.js';
+import type { EnsembleHealth, Writes } from '../../engine/observe/ensemble-health.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import { observersIn } from '../../engine/observe/observers.js';
 import type { ServiceStatus } from '../../engine/contract/service-status.js';
-import type { ServerReport, ServiceObservation } from '../../model/server-report.js';
-import { reconfigurableHost, type ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
-import { type Document, list, section, type Span, span, table } from '../text/document.js';
+import type { ServiceObservation } from '../../model/server-report.js';
+import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
+import {
+  type Block,
+  type Document,
+  list,
+  section,
+  type Span,
+  span,
+  table,
+  verbatim,
+} from '../text/document.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { ChangeUnderWay } from './change-under-way.js';
 import { dependentNotes, dependentToleranceWords } from './dependent-wording.js';
@@ -42,23 +52,7 @@ export function clusterStatus(
   change: ChangeUnderWay | null = null,
 ): ClusterStatus {
   const expected = change?.settled ?? filed;
-  const reports = [...snapshot.services.values()].map((service) => reportOf(service, snapshot));
-  const version = [...snapshot.services.values()].find((service) => service.version !== null)?.version;
-  const running = [...snapshot.hosts.values()].flatMap((host) =>
-    host.kind === 'observed' && host.running ? [host] : [],
-  );
-  const rules = {
-    groups: running.find(({ groups }) => groups !== undefined)?.groups,
-    family: familyOf(version ?? '') ?? '3.5.4',
-    expected,
-    next: change?.next ?? expected,
-    reconfigures: reconfigurableHost(snapshot) !== null,
-  };
-  const health = ensembleHealth(
-    reports,
-    rules,
-    running.map(({ address }) => address),
-  );
+  const { reports, health } = healthIn(snapshot, expected, change?.next);
   const [leader = null, ...others] = health.leaders;
   const isAlone = snapshot.services.get(leader ?? '')?.mode === 'standalone';
   const ensemble = isAlone || others.length > 0 ? expected : health.list;
@@ -162,26 +156,6 @@ function absentHosts(
   return { joining: coming.filter((address) => !hasJoined(address)), left: former.filter(hasLeft) };
 }
 
-/**
- * ZooKeeper 3.4 does not report its server list: take it from the file, unless that changed after the start.
- */
-function reportOf(service: ServiceObservation, snapshot: ClusterSnapshot): ServerReport {
-  const host = snapshot.hosts.get(service.address);
-  const onDisk = host?.kind === 'observed' && host.running && host.isBehind !== true ? host.ensemble : null;
-  const loaded = service.ensemble ?? onDisk;
-  const own = service.serverId ?? (host?.kind === 'observed' ? host.serverId : null);
-  // Many members have a wildcard as their own address.
-  const ensemble =
-    loaded?.map((member) =>
-      member.id === own && wildcards.includes(member.address)
-        ? { ...member, address: service.address }
-        : member,
-    ) ?? null;
-  return { ...service, ensemble };
-}
-
-const wildcards = ['0.0.0.0', '::'];
-
 function memberStatus(
   service: ServiceObservation,
   snapshot: ClusterSnapshot,
@@ -259,6 +233,7 @@ export function statusDocument(status: ClusterStatus, details = false): Document
       ),
       list([...halfGrownNotes(status), ...serviceNotes(status)]),
       ...(status.checks === undefined ? [] : findingBlocks(withoutSilent(status, status.checks), details)),
+      ...releaseLine(status),
     ],
     sections: section('What to do', ...commandBlocks(status.next ?? [])),
   };
@@ -353,6 +328,19 @@ function changeNotes({ run, change, platform = 'zookeeper' }: ClusterStatus): re
       ? ['The cluster file still has the former members. A run updates its own file when it finishes.']
       : []),
   ];
+}
+
+/** Only information: no release is a defect. The finding `bad-release` names those that nobody should run. */
+function releaseLine({ members, checks, platform = 'zookeeper' }: ClusterStatus): readonly Block[] {
+  const loss = knownLossIn(members.flatMap(({ version }) => version ?? []));
+  if (loss === undefined || checks === undefined) return [];
+  if (loss.remedy === 'avoid' && checks.findings.some(({ code }) => code === 'bad-release')) return [];
+  const { upgrade, replicas } = traitsOf(platform).capabilities;
+  const way =
+    upgrade || replicas
+      ? `${firstReleaseWithoutLoss} has no known loss: succession help ${upgrade ? 'upgrade' : 'kubernetes'}`
+      : `Only an upgrade of ${traitsOf(platform).title} brings another release.`;
+  return [verbatim([`${hazardWords(loss)}. ${way}`])];
 }
 
 /** A run passes through this state. */

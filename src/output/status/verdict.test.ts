@@ -67,3 +67,22 @@ test('a suspended member is known not to serve', () => {
   ];
   expect(statuses.map((status) => judgeStatus(status).verdict)).toEqual(['at-risk', 'failing', 'unknown']);
 });
+
+test.each([
+  ['3.4.10', 'zookeeper', [], /ZOOKEEPER-2845.*3\.9\.4.*help upgrade$/],
+  ['3.8.0', 'kubernetes', [], /ZOOKEEPER-4685.*3\.9\.4.*help kubernetes$/],
+  ['3.4.10', 'dcos', [], /ZOOKEEPER-2845.*upgrade of DC\/OS/],
+  ['3.9.3', 'zookeeper', [on('bad-release')], null],
+  ['3.9.4', 'zookeeper', [], null],
+] as const)(
+  'a known loss of %s on %s takes one line, and is no defect',
+  (version, platform, findings, line) => {
+    const members = sampleStatus().members.map((member) => Object.assign(member, { version }));
+    const status = sampleStatus(findings, {}, { members, platform });
+    const lines = documentText(statusDocument(status), plainPalette, 80).split('\n');
+    expect(lines.filter((one) => one.includes('lose writes'))).toEqual(
+      line ? [expect.stringMatching(line)] : [],
+    );
+    expect(judgeStatus(status)).toEqual({ verdict: 'healthy', reasons: [] });
+  },
+);

@@ -2,6 +2,7 @@
 
 import type { CheckCode } from '../../engine/contract/check-codes.js';
 import { weakensMember, type MemberFinding } from '../../engine/contract/member-checks.js';
+import { codesOnHosts, failuresOf } from '../../engine/observe/cluster-failures.js';
 import { formatList } from '../../model/wording.js';
 import { unreadMembers } from './check-findings.js';
 import { dependentReasons } from './dependent-wording.js';
@@ -16,7 +17,7 @@ export interface JudgedStatus {
 
 /** What is known to be wrong counts before what is not known. An ensemble with an unread member is never healthy. */
 export function judgeStatus(status: ClusterStatus): JudgedStatus {
-  const failures = [...failuresOf(status), ...dependentReasons(status, 'outage')];
+  const failures = [...failuresIn(status), ...dependentReasons(status, 'outage')];
   if (failures.length > 0) return { verdict: 'failing', reasons: failures };
   const doubts = doubtsOf(status);
   if (status.writes === 'unknown')
@@ -42,7 +43,7 @@ export function judgeStatus(status: ClusterStatus): JudgedStatus {
 
 /** Whether clients of ZooKeeper can write, and the members agree, also in their data. That decides the exit status. */
 export function isWorking(status: ClusterStatus): boolean {
-  return status.writes === 'yes' && failuresOf(status).length === 0;
+  return status.writes === 'yes' && failuresIn(status).length === 0;
 }
 
 /** The client ports can leave open what the hosts show: that no member serves. */
@@ -53,12 +54,9 @@ export function knownWrites({ writes, members }: ClusterStatus): ClusterStatus['
   return writes === 'unknown' && servesNobody ? 'no' : writes;
 }
 
-function failuresOf(status: ClusterStatus): readonly string[] {
-  return [
-    ...(knownWrites(status) === 'no' ? ['there is no quorum'] : []),
-    ...new Set(status.conflicts.map(({ kind }) => `conflict (${kind})`)),
-    ...codesWith(status, ({ effect }) => effect === 'other-data'),
-  ];
+function failuresIn(status: ClusterStatus): readonly string[] {
+  const { conflicts, checks } = status;
+  return failuresOf({ writes: knownWrites(status), conflicts, findings: checks?.findings ?? [] });
 }
 
 /** This advice turns into a defect without anybody's doing, or clients feel it when another member fails. */
@@ -116,16 +114,11 @@ export function mayServe({ running, mode, noAnswer }: MemberStatus): boolean {
   return running === true && mode === null && noAnswer !== null;
 }
 
-/** Such as `disk-full on zk1 and zk2`. */
 function codesWith(
   { checks }: ClusterStatus,
   counts: (finding: MemberFinding) => boolean,
 ): readonly string[] {
-  const findings = checks?.findings.filter(counts) ?? [];
-  return [...new Set(findings.map(({ code }) => code))].map((code) => {
-    const hosts = new Set(findings.flatMap((one) => (one.code === code ? (one.host ?? []) : [])));
-    return hosts.size === 0 ? code : `${code} on ${formatList([...hosts])}`;
-  });
+  return codesOnHosts(checks?.findings.filter(counts) ?? []);
 }
 
 const labels = {

@@ -64,6 +64,7 @@ export function diskLine(disk: Disk): string {
 
 const betweenServersWords = {
   digests: 'the digests of all servers agree',
+  znodes: 'all servers have the same values and zxids in the znodes that were compared',
   'node-counts': 'all servers have the same number of znodes; they report no digests',
   nothing: 'the servers were not compared with each other',
 } as const;

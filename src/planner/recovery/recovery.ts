@@ -224,6 +224,6 @@ export type SourceComparison = Readonly<z.infer<typeof sourceComparisonSchema>>;
 /** What a recovery has compared after the start of the servers. */
 export const dataComparisonSchema = z.object({
   withSource: sourceComparisonSchema,
-  betweenServers: z.enum(['digests', 'node-counts', 'nothing']),
+  betweenServers: z.enum(['digests', 'znodes', 'node-counts', 'nothing']),
 });
 export type DataComparison = Readonly<z.infer<typeof dataComparisonSchema>>;

@@ -34,7 +34,7 @@ import { connectorOver } from '../../servers/host/connections/cluster-connector.
 import type { Transport } from '../../remote/transport.js';
 import { clientPort } from './master-ports.js';
 import type { DiskAccess } from '../../servers/storage/disk-access.js';
-import { keepDiskIfNeeded } from '../../servers/storage/retention/keep-before-change.js';
+import { keepAfterLoss, keepDiskIfNeeded } from '../../servers/storage/retention/keep-before-change.js';
 import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { recoveryTasks } from '../../servers/recovery/recovery-tasks.js';
@@ -177,6 +177,7 @@ function dcosPlatform(hosts: DcosHosts): Platform {
           ),
         ),
       ),
+    keepFiles: (address, signal) => keepAfterLoss(siteFor(signal), address),
     seeds: null,
     dependent: {
       observe: (address, members, signal) =>

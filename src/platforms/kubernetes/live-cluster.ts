@@ -11,6 +11,7 @@ import { clusterObserver } from '../../servers/member/cluster-observer.js';
 import { syncTimeMs, tickOf } from '../../servers/host/cluster-spec.js';
 import type { LiveCluster, ParseFile } from '../contract/live-cluster.js';
 import { recoveryTasks } from '../../servers/recovery/recovery-tasks.js';
+import { keepAfterLoss } from '../../servers/storage/retention/keep-before-change.js';
 import { actOnPod } from './actions/act-on-pod.js';
 import { podLimitMs } from './actions/pod-context.js';
 import { restartProcessInPod } from './actions/restart-container.js';
@@ -146,6 +147,11 @@ function podPlatform(hosts: SetHosts): Platform {
     restartProcess: (address, signal) => restartProcessInPod(hosts, address, signal),
     examine: (request, signal) =>
       examinePods(hosts, request, (address) => plain.observeService(address, signal), signal),
+    keepFiles: (address, signal) =>
+      withPodDisks({ hosts, signal }, [address], 'keep', async ({ access, closed }) => {
+        const reason = closed.get(address);
+        return reason === undefined ? keepAfterLoss(access, address) : { kind: 'not-kept', reason };
+      }),
     furtherConditions: podConditions(hosts),
     seeds: null,
     dependent: null,

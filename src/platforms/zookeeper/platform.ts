@@ -16,7 +16,7 @@ import type { Action } from '../../engine/contract/action.js';
 import { watchCaches } from './move/watch-caches.js';
 import type { ScanCache } from '../../servers/storage/disk/scan-cache.js';
 import { diskAccessOf } from '../../servers/storage/disk-access.js';
-import { keepDiskIfNeeded } from '../../servers/storage/retention/keep-before-change.js';
+import { keepAfterLoss, keepDiskIfNeeded } from '../../servers/storage/retention/keep-before-change.js';
 import { awaitIdle } from './actions/run-script.js';
 
 /** The engine's port for a plain ensemble. `observers`: the server lists of new members contain them. */
@@ -54,6 +54,11 @@ export function zookeeperPlatform(
     examine: (request, signal) =>
       examineEnsemble({ cluster, transport, signal, readings }, request, observers, (address) =>
         observeWithSettings(address, signal),
+      ),
+    keepFiles: (address, signal) =>
+      keepAfterLoss(
+        diskAccessOf({ cluster, transport, signal }, reach, (member) => observeWithSettings(member, signal)),
+        address,
       ),
     furtherConditions: async (moment, signal) => {
       const hosts = { cluster, transport, signal };

@@ -39,6 +39,7 @@ import type { CertificateReading } from './security/read-certificates.js';
 import { type CheckedMember, hasProcess } from '../member/read-server.js';
 import { type EnsembleRule, eachMember, ruleVerdicts, type MemberAnswers, membersRead } from './rules.js';
 import { compareData, sameDataVerdicts } from './data/same-data.js';
+import { withZnodesCompared } from './data/same-znodes.js';
 import { type HistoryQueries, historyCheck } from './data/other-history.js';
 import { mergePasses, type MemberState, unreadIn, type CheckPass } from './merge-check-passes.js';
 
@@ -95,7 +96,7 @@ export async function checkMembers<Member extends CheckedMember>(
       ),
     };
   }
-  const { verdicts, dataCompared } = look;
+  const { verdicts, dataCompared, znodes } = look;
   const processes = processesOf(source, request, answers, certificates);
   const notCompared = [...processes].flatMap(([host, one]) => one.unread.map((seen) => ({ host, seen })));
   const found = withoutExplained(shownFindings(verdicts, depth, pendingFindings(processes)));
@@ -104,6 +105,7 @@ export async function checkMembers<Member extends CheckedMember>(
     checks: {
       isDeep: checksOfDepth(depth).includes('data'),
       dataCompared,
+      ...(znodes && { znodes }),
       findings,
       ...(notCompared.length > 0 && { notCompared }),
     },
@@ -196,7 +198,11 @@ async function judgeAll<Member extends CheckedMember>(
   );
   const anyVersion = members.find(({ service }) => service.version !== null)?.service.version ?? null;
   const [data, ...probed] = await Promise.all([
-    wanted.includes('same-data') ? compareData(dataQueriesOf(source), services, withoutDigests) : null,
+    wanted.includes('same-data')
+      ? compareData(dataQueriesOf(source), services, withoutDigests).then((summary) =>
+          withZnodesCompared(source, request, { services, members, summary }),
+        )
+      : null,
     probe('history', (ports) => historyCheck(ports, members, [...services.values()], depth)),
     probe('key-files', (ports) => keyFileCheck(ports, running, certificates)),
     probe('peers', (ports) => peerCheck(ports, running)),
@@ -210,7 +216,7 @@ async function judgeAll<Member extends CheckedMember>(
     ruleVerdicts(asked, source.rules, request),
   );
   const states = new Map(asked.map((one) => [one.service.address, stateOf(one)]));
-  return { verdicts, states, dataCompared: data?.dataCompared ?? 'nothing' };
+  return { verdicts, states, dataCompared: data?.dataCompared ?? 'nothing', znodes: data?.znodes };
 }
 
 function stateOf({ service, reading }: MemberAnswers<CheckedMember>): MemberState {

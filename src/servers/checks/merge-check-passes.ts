@@ -14,7 +14,7 @@ import type { Address } from '../../model/ensemble.js';
 
 export type MemberState = 'serves' | 'runs' | 'stopped' | 'unknown';
 
-export interface CheckPass extends Pick<MemberChecks, 'dataCompared'> {
+export interface CheckPass extends Pick<MemberChecks, 'dataCompared' | 'znodes'> {
   readonly verdicts: Verdicts;
   /** What each member did. Some rules need a process, or a server that serves. */
   readonly states: ReadonlyMap<Address, MemberState>;
@@ -76,6 +76,8 @@ function refutes(other: CheckPass, { look, check, member, defect }: FoundDefect,
   if (knowsLess || findings.some(({ code }) => code === defect.code)) return false;
   if (aboutSockets.includes(check) && isLater && state === 'stopped') return true;
   if (kind !== 'passed' && kind !== 'found') return false;
+  // Each look can read other znodes, and a client can overwrite one that has differed.
+  if (check === 'same-data' && look.dataCompared === 'znodes') return false;
   if (check === 'same-data' && other.dataCompared !== look.dataCompared && other.dataCompared !== 'digests')
     return false;
   return check === 'service' || state === look.states.get(member) || (isLater && state === 'serves');

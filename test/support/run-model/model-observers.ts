@@ -61,6 +61,7 @@ export function modelObservers(
     joins: () => true,
     platform: {
       examine: async (asked) => examined(asked),
+      keepFiles: async () => ({ kind: 'no-data' }),
       furtherConditions: async () => [],
       seeds: null,
       dependent: null,

@@ -1,11 +1,12 @@
 // Finds the members whose data a backup may take. ../../checks/data/same-data.ts decides which members differ.
 
-import type { MemberChecks, MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import {
   compareCounts,
   compareData,
+  type ComparedBy,
   type DataQueries,
   maxCountAttempts,
 } from '../../checks/data/same-data.js';
@@ -13,7 +14,7 @@ import {
 export interface Agreement {
   /** Whether the members' counts of wrong digests were compared. */
   readonly byDigests: boolean;
-  readonly byCounts: MemberChecks['dataCompared'];
+  readonly byCounts: ComparedBy;
   /** Why the numbers of znodes were not compared, as a clause. Null if they were, and for an ensemble of one. */
   readonly whyNot: string | null;
   /** One for each member whose data differ from those of the others. */

@@ -1,6 +1,6 @@
 // The work of a backup: it tries the members that agree with the majority in turn, until one has given a whole archive.
 
-import type { MemberChecks, MemberFinding } from '../../../engine/contract/member-checks.js';
+import type { MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { pause } from '../../../remote/pause.js';
@@ -11,6 +11,7 @@ import { dataQueriesOf } from '../../checks/data/data-queries.js';
 import { servingLeader } from '../../storage/history/ensemble-history.js';
 import type { DiskAccess } from '../../storage/disk-access.js';
 import { type Agreement, agreeingMembers } from './agreeing-members.js';
+import type { ComparedBy } from '../../checks/data/same-data.js';
 import { chooseParts, type ChosenParts, type RunningMember } from './choose-file-parts.js';
 import { committedZxid } from './committed-zxid.js';
 import { type BackupCandidate, listedRestoreWindow, rankedMembers } from './restore-window.js';
@@ -50,7 +51,7 @@ export interface TakenBackup extends WrittenArchive {
   readonly kind: 'written';
   readonly agreement: Agreement;
   /** A member that logs no digests counts no wrong ones either. */
-  readonly compared: MemberChecks['dataCompared'];
+  readonly compared: ComparedBy;
   /** The leader when the members were compared. */
   readonly leader: Address | null;
 }

@@ -2,7 +2,8 @@
 //
 // From 3.6, each transaction carries the digest of the leader's tree, and each member counts the transactions
 // after which its own digest differs. No command tells the present digest. So this check opens and closes a
-// session, which are two transactions, and watches the counts. Older versions report only the number of nodes.
+// session, which are two transactions, and watches the counts. Older versions report only the number of nodes:
+// same-znodes.ts then reads znodes.
 
 import type { ServerAnswer } from '../../../clients/zookeeper/four-letter-answers.js';
 import {
@@ -18,7 +19,6 @@ import type { Address } from '../../../model/ensemble.js';
 import type { ServiceObservation } from '../../../model/server-report.js';
 import { formatList } from '../../../model/wording.js';
 import { zxidText } from '../../storage/disk/disk-files.js';
-import { rebuildRemedy } from '../../member/read-server.js';
 import { type CountSample, relateCounts } from './compare-znode-counts.js';
 import { verdictAmong } from '../rules.js';
 
@@ -32,7 +32,11 @@ export interface DataQueries {
   readonly hasConfigNode: (address: Address) => Promise<boolean>;
 }
 
-interface Comparison extends Pick<MemberChecks, 'dataCompared' | 'findings'> {
+/** What can be compared without reading a znode. */
+export type ComparedBy = Exclude<MemberChecks['dataCompared'], 'znodes'>;
+
+export interface Comparison<By = ComparedBy> extends Pick<MemberChecks, 'znodes' | 'findings'> {
+  readonly dataCompared: By;
   /** Members that have counted wrong digests. Equal numbers of nodes do not refute that. */
   readonly doubted?: readonly Address[];
 }
@@ -69,7 +73,7 @@ export async function compareData(
 }
 
 export function sameDataVerdicts(
-  { dataCompared, findings, doubted = [] }: Comparison,
+  { dataCompared, findings, doubted = [] }: Comparison<MemberChecks['dataCompared']>,
   services: Services,
 ): ByMember {
   const serving = [...services.values()].filter(({ mode }) => mode !== null);
@@ -272,10 +276,8 @@ function countFindings(servers: readonly ServiceObservation[]): readonly MemberF
   });
 }
 
-function dataDiffer(address: Address, seen: string): MemberFinding {
-  const remedy = rebuildRemedy(
-    address,
-    `find out which data are right. To give ${address} the data of the others`,
-  );
+/** Digests and counts do not show whether the member lacks a write, or has its only copy. */
+export function dataDiffer(address: Address, seen: string): MemberFinding {
+  const remedy = `do not restart or rebuild ${address} yet: \`succession status --deep\` says whether it has the only copy of a write`;
   return memberFinding('data-differ', address, seen, remedy);
 }

@@ -48,7 +48,9 @@ export async function compareRecoveredData(
   }
   const [withSource, examined] = await Promise.all([
     compareWithSource({ cluster, transport, signal }, choice, context.outputs, services),
-    servers.length === 1 ? null : platform.examine({ depth: 'quick', members: servers }, signal),
+    servers.length === 1
+      ? null
+      : platform.examine({ depth: 'quick', comparesZnodes: true, members: servers }, signal),
   ]);
   const { findings = [], dataCompared = 'nothing' } = examined?.checks ?? {};
   const differing = findings.filter(({ effect, host }) => effect === 'other-data' && host !== null);

@@ -2,9 +2,10 @@
 // need be, and journals where they are.
 
 import type { Action } from '../../../engine/contract/action.js';
-import type { DiskUse, RunDisks } from '../../../engine/contract/kept-disk.js';
+import type { DiskUse, KeptAfterLoss, RunDisks } from '../../../engine/contract/kept-disk.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
+import type { Address } from '../../../model/ensemble.js';
 import { shellFile } from '../../../remote/shell-file.js';
 import type { DiskAccess } from '../disk-access.js';
 import { runHostScript } from '../../host/run-script.js';
@@ -106,6 +107,18 @@ export async function diskInDanger(
   const serves = (await access.observeService(address)).mode !== null;
   if (isUsualStart && serves) return null;
   return { owner, use, serves, stamp: use === 'empty' && 'stamp' in action ? action.stamp : undefined };
+}
+
+/** `Platform.keepFiles`. It compares the disk with no other one, because its server can join a leader at any moment. */
+export async function keepAfterLoss(access: DiskAccess, address: Address): Promise<KeptAfterLoss> {
+  const owner = access.ownerOf(address);
+  if (owner === undefined) return { kind: 'not-kept', reason: 'no command can reach its disk' };
+  const step = { owner, use: 'start', serves: true } as const;
+  const decided = await decideRetention(access, step, { members: [], givenUp: [], differing: [address] });
+  const decision = decided.kind === 'keep' ? await keepFiles(access, step, decided) : decided;
+  if (decision.kind === 'nothing-to-keep' || decision.kind === 'contained') return { kind: 'no-data' };
+  if (decision.kind !== 'keep') return { kind: 'not-kept', reason: decision.reason };
+  return { kind: 'kept', kept: { ...decision.kept, reason: 'it can have writes that other members lack' } };
 }
 
 /** Returns `decision` if the files are kept now. */

@@ -29,6 +29,7 @@ function modelHosts(servers: Map<Address, Server>, actions: string[], wiped: Set
     servers.get(address) ?? { running: false, enabled: false, id: null, observers: [], stamp: null };
   return {
     examine: async (asked) => examined(asked),
+    keepFiles: async () => ({ kind: 'no-data' }),
     furtherConditions: async () => [],
     seeds: null,
     dependent: null,

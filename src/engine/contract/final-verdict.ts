@@ -1,0 +1,14 @@
+// What the checks of `status` have found at the end of a run.
+
+import * as z from 'zod';
+import { dataComparisonSchema, remainingDefectSchema } from './member-check-schemas.js';
+
+export const finalVerdictSchema = z.object({
+  /** Why `status` says "Failing", a clause each. Empty: it does not. */
+  failures: z.array(z.string()).readonly(),
+  ...dataComparisonSchema.shape,
+  /** Other data, and what would keep a member from its next start or election. */
+  defects: z.array(remainingDefectSchema.readonly()).readonly(),
+});
+
+export type FinalVerdict = Readonly<z.infer<typeof finalVerdictSchema>>;

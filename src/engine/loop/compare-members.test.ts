@@ -1,0 +1,124 @@
+// Without digests, a run compares the members between its steps. It ends with the verdict of `status`, and keeps files after a loss.
+
+import { expect, test } from 'vitest';
+import { examined } from '../../../test/support/examination.js';
+import { host } from '../../../test/support/run-model/model-plans.js';
+import { type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
+import { planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import type { ExamRequest } from '../contract/examination.js';
+import { type MemberChecks, memberFinding, type MemberFinding } from '../contract/member-checks.js';
+import type { Platform } from '../contract/platform.js';
+import { isFailing } from '../journal/run-state.js';
+
+const trials = trialsFolder();
+const members = [host(1), host(2), host(3)];
+
+const withOwnWrite = (address: string) => memberFinding('data-differ', address, '/a differs', 'keep it');
+const lacking = (address: string) =>
+  memberFinding('data-differ', address, '/a is missing', { repair: 'rebuild', commands: [] });
+
+/** A restart of three members, of which the last one leads. `events` has the actions, comparisons and copies in their order. */
+async function restarts(
+  zookeeper: string,
+  findingsOf: (trial: Trial, asked: ExamRequest) => readonly MemberFinding[] = () => [],
+  dataCompared: MemberChecks['dataCompared'] = 'znodes',
+) {
+  const current = members.map((address, index) => ({ id: index + 1, address }));
+  const change = { kind: 'restart', members: [], work: {} } as const;
+  const trial = await trials.of(
+    planFrom({ ...zookeeperRequest, zookeeper, current, leader: host(3), change }),
+  );
+  const events: string[] = [];
+  const { platform } = trial.cluster;
+  const examine: Platform['examine'] = async (asked) => {
+    if (asked.depth !== 'hosts' && trial.cluster.actions.length > 0) {
+      const services = await Promise.all(members.map((one) => platform.observeService(one, trial.signal)));
+      events.push(services.some(({ mode }) => mode === 'leader') ? asked.depth : 'during an outage');
+    }
+    const all = examined(asked, asked.depth === 'hosts' ? [] : findingsOf(trial, asked));
+    return { ...all, checks: { ...all.checks, dataCompared } };
+  };
+  const keepFiles: Platform['keepFiles'] = async (address) => {
+    events.push(`keep ${address}`);
+    if (address === host(3)) return { kind: 'not-kept', reason: 'no space' };
+    const kept = { host: address, folder: '/data/kept', bytes: 1, name: 'disk-1', reason: '' };
+    return { kind: 'kept', kept: { ...kept, history: 'unknown' } };
+  };
+  Object.assign(platform, { examine, keepFiles });
+  trial.onRecord = ({ kind }) => void (kind === 'step-intent' && events.push('step'));
+  return { trial, events };
+}
+
+const firstHostOf = ({ cluster }: Trial): string | undefined => cluster.actions[0]?.address;
+
+test('each restart is followed by a comparison, and the run ends with the deep check', async () => {
+  const { trial, events } = await restarts('3.4.14');
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  expect(events).toEqual(['step', 'quick', 'step', 'quick', 'step', 'quick', 'deep']);
+  expect((await trial.state()).verdict).toEqual({ failures: [], dataCompared: 'znodes', defects: [] });
+});
+
+test.each([
+  ['digests', 1],
+  ['znodes', 3],
+] as const)('servers that report digests and are compared by %s get %i comparisons', async (by, count) => {
+  const { trial, events } = await restarts('3.8.0', () => [], by);
+  await trial.start();
+  expect(events.filter((event) => event === 'quick')).toHaveLength(count);
+});
+
+test('a full stop does not wait for a comparison', async () => {
+  const { trial, events } = await restarts('3.4.10');
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  expect(trial.plan.stages[0]?.fullStop).toBe(true);
+  expect(events).not.toContain('during an outage');
+});
+
+test('a restarted member with a write of its own stops the run, and its files are kept once', async () => {
+  const { trial, events } = await restarts('3.4.14', (one) =>
+    [firstHostOf(one) ?? []].flat().map(withOwnWrite),
+  );
+  for (const end of [await trial.start(), await trial.resume(), await trial.rollback()]) {
+    if (end.kind !== 'stopped') return expect.fail(end.kind);
+    expect(end.failure).toMatchObject({ code: 'diverged', withOwnWrites: [firstHostOf(trial)] });
+    expect(end.failure.next[0]).toContain('keep the copies');
+    expect(JSON.stringify(end.failure.commands)).not.toContain('--rebuild');
+  }
+  expect(events.filter((event) => event !== 'quick')).toEqual(['step', `keep ${firstHostOf(trial)}`]);
+});
+
+test('a restarted member that only lacks writes starts again from an empty disk', async () => {
+  const { trial } = await restarts('3.4.14', (one, { members: asked }) =>
+    one.records.some(({ kind }) => kind === 'reseed')
+      ? []
+      : asked.filter((member) => member === firstHostOf(one)).map(lacking),
+  );
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  expect((await trial.state()).reseeds).toEqual([{ stage: 1, host: firstHostOf(trial) }]);
+});
+
+test.each([
+  ['other data', withOwnWrite(host(1)), true, [`keep ${host(1)}`]],
+  ['a lack of writes', lacking(host(1)), true, []],
+  ['a hole in a log', memberFinding('damaged-data', host(1), 'a gap', 'rebuild it'), false, []],
+])('%s that only the last check finds', async (_, finding, fails, copies) => {
+  const { trial, events } = await restarts('3.4.14', ({ cluster }, { depth }) =>
+    depth === 'deep' && cluster.actions.length > 0 ? [finding] : [],
+  );
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  const state = await trial.state();
+  expect(isFailing(state)).toBe(fails);
+  expect(state.verdict?.defects).toMatchObject([{ code: finding.code, host: host(1) }]);
+  expect(events.slice(events.indexOf('deep') + 1)).toEqual(copies);
+});
+
+test('after a lost write, the files of all members are kept before anything else is read', async () => {
+  const { trial, events } = await restarts('3.8.0');
+  trial.cluster.trouble.onAction = () => void (trial.cluster.trouble.writeProbe = { readsMissing: 1 });
+  const end = await trial.start();
+  if (end.kind !== 'stopped') return expect.fail(end.kind);
+  expect(end.failure.code).toBe('lost-writes');
+  expect(events.slice(1, 4)).toEqual(members.map((member) => `keep ${member}`));
+  expect((await trial.state()).keptAfterLoss).toEqual([host(1), host(2)]);
+  expect(end.failure.next[0]).toMatch(/^first copy .* on 10\.0\.0\.3 .*no space$/);
+});

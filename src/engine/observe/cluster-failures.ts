@@ -1,0 +1,75 @@
+// Whether an ensemble is failing. `status` and the end of a run both decide that here. Pure.
+
+import type { Ensemble } from '../../model/ensemble.js';
+import { familyOf } from '../../model/family.js';
+import type { ServerReport, ServiceObservation } from '../../model/server-report.js';
+import { formatList } from '../../model/wording.js';
+import type { MemberFinding } from '../contract/member-checks.js';
+import { type ClusterSnapshot, reconfigurableHost } from './cluster-snapshot.js';
+import type { EnsembleConflict } from './ensemble-conflicts.js';
+import { type EnsembleHealth, ensembleHealth, type Writes } from './ensemble-health.js';
+
+interface JudgedEnsemble {
+  readonly writes: Writes;
+  readonly conflicts: readonly EnsembleConflict[];
+  readonly findings: readonly MemberFinding[];
+}
+
+/** A clause each, the worst first. Empty: nothing shows that clients can't write, or that the members disagree. */
+export function failuresOf({ writes, conflicts, findings }: JudgedEnsemble): readonly string[] {
+  return [
+    ...(writes === 'no' ? ['there is no quorum'] : []),
+    ...new Set(conflicts.map(({ kind }) => `conflict (${kind})`)),
+    ...codesOnHosts(findings.filter(({ effect }) => effect === 'other-data')),
+  ];
+}
+
+/** Such as `disk-full on zk1 and zk2`. */
+export function codesOnHosts(findings: readonly MemberFinding[]): readonly string[] {
+  return [...new Set(findings.map(({ code }) => code))].map((code) => {
+    const hosts = new Set(findings.flatMap((one) => (one.code === code ? (one.host ?? []) : [])));
+    return hosts.size === 0 ? code : `${code} on ${formatList([...hosts])}`;
+  });
+}
+
+/** `next`: the server list after the present change. */
+export function healthIn(
+  snapshot: ClusterSnapshot,
+  expected: Ensemble,
+  next: Ensemble = expected,
+): { readonly reports: readonly ServerReport[]; readonly health: EnsembleHealth } {
+  const reports = [...snapshot.services.values()].map((service) => reportOf(service, snapshot));
+  const version = [...snapshot.services.values()].find((service) => service.version !== null)?.version;
+  const running = [...snapshot.hosts.values()].flatMap((host) =>
+    host.kind === 'observed' && host.running ? [host] : [],
+  );
+  const rules = {
+    groups: running.find(({ groups }) => groups !== undefined)?.groups,
+    family: familyOf(version ?? '') ?? '3.5.4',
+    expected,
+    next,
+    reconfigures: reconfigurableHost(snapshot) !== null,
+  };
+  const addresses = running.map(({ address }) => address);
+  return { reports, health: ensembleHealth(reports, rules, addresses) };
+}
+
+/**
+ * ZooKeeper 3.4 does not report its server list: take it from the file, unless that changed after the start.
+ */
+function reportOf(service: ServiceObservation, snapshot: ClusterSnapshot): ServerReport {
+  const host = snapshot.hosts.get(service.address);
+  const onDisk = host?.kind === 'observed' && host.running && host.isBehind !== true ? host.ensemble : null;
+  const loaded = service.ensemble ?? onDisk;
+  const own = service.serverId ?? (host?.kind === 'observed' ? host.serverId : null);
+  // Many members have a wildcard as their own address.
+  const ensemble =
+    loaded?.map((member) =>
+      member.id === own && wildcards.includes(member.address)
+        ? { ...member, address: service.address }
+        : member,
+    ) ?? null;
+  return { ...service, ensemble };
+}
+
+const wildcards = ['0.0.0.0', '::'];
