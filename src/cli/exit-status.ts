@@ -11,6 +11,7 @@ export const exitStatus = {
   stopped: 4,
   notAsExpected: 5,
   locked: 6,
+  failing: 7,
 } as const;
 
 export type ExitStatus = (typeof exitStatus)[keyof typeof exitStatus];

@@ -124,7 +124,8 @@ export async function buildProgram(
   3  no safe plan
   4  stopped; \`succession resume\` continues
   5  the cluster is not as expected; nothing was changed
-  6  another run holds the lock`,
+  6  another run holds the lock
+  7  the run has finished, but the ensemble is failing`,
     )
     .note('Each option is also an environment variable: SUCCESSION_HOME is --home.');
   for (const [name, summary] of Object.entries(summaries)) {

@@ -170,7 +170,7 @@ function explainFailing({ palette, warn }: CommandContext, { verdict, clusterFil
     `${palette.bad('Failing')} at the end of the run: ${verdict?.failures.join('; ') ?? ''}. All its steps are done.`,
     `  See the present state, and what to do: ${spell({ kind: 'status', isDeep: true }, clusterFile)}`,
   );
-  return exitStatus.notAsExpected;
+  return exitStatus.failing;
 }
 
 /** Another run than `refused` holds the lock. */

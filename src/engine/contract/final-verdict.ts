@@ -7,6 +7,8 @@ export const finalVerdictSchema = z.object({
   /** Why `status` says "Failing", a clause each. Empty: it does not. */
   failures: z.array(z.string()).readonly(),
   ...dataComparisonSchema.shape,
+  /** The members whose transaction logs were not read for holes. Absent: none. */
+  unreadLogs: z.array(z.string()).readonly().optional(),
   /** Other data, and what would keep a member from its next start or election. */
   defects: z.array(remainingDefectSchema.readonly()).readonly(),
 });

@@ -61,6 +61,11 @@ export function needsRebuild({ repair }: MemberFinding): boolean {
   return repair === 'rebuild';
 }
 
+/** Whether the finding's host has other data, and nothing shows that the others have all its writes. */
+export function mayHaveOnlyCopy(finding: MemberFinding): boolean {
+  return finding.effect === 'other-data' && !needsRebuild(finding);
+}
+
 /** The check `code` could not be made on `host`. */
 export function unchecked(
   code: CheckCode,

@@ -7,6 +7,7 @@ import type { DependentState, StepShortcuts } from './dependent.js';
 import type { Examination, ExamRequest } from './examination.js';
 import type { Condition, Expectation } from './expectation.js';
 import type { HostObservation, HostQuestions, HostUnknown, SeedObservation } from './observation.js';
+import type { ServiceStatus } from './service-status.js';
 import type { TaskOutputs } from './task-data.js';
 import type { IgnoredName } from './task-kinds.js';
 import type { KeptAfterLoss, RunDisks } from './kept-disk.js';
@@ -114,6 +115,8 @@ export interface PlatformDependent {
     members: readonly Address[],
     signal: AbortSignal,
   ) => Promise<DependentState>;
+  /** The service as `status` reports it. Read-only. */
+  status(members: readonly Address[], signal: AbortSignal): Promise<ServiceStatus['dependent']>;
   /** Restarts only this service on `address`, if it runs. Null, or why that is not known to have begun. */
   restart(address: Address, signal: AbortSignal): Promise<string | null>;
   /**

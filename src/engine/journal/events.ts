@@ -322,7 +322,7 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     acknowledged: count,
     members: z.array(lostWritesSchema).readonly(),
   }),
-  /** `verdict`: absent after a recovery or a restore, and before Succession 0.6.0. */
+  /** `verdict`: absent after a restore, and before Succession 0.6.0. */
   event('run-finished', { mesos, verdict: finalVerdictSchema.optional() }),
   event('run-abandoned', { by: z.string(), reason: z.string() }),
 ]);

@@ -112,6 +112,19 @@ test.each([
   expect(events.slice(events.indexOf('deep') + 1)).toEqual(copies);
 });
 
+test.each([
+  [3, []],
+  [Infinity, ['no Mesos master is elected']],
+])('an outage of Mesos in the first %d looks at the end gives the failures %j', async (looks, failures) => {
+  const { trial } = await restarts('3.4.14');
+  const outage = { effect: 'outage', host: null, seen: 'no Mesos master is elected', remedy: '' };
+  let asked = 0;
+  const status = async () => ({ findings: (asked += 1) <= looks ? [outage] : [] });
+  Object.assign(trial.cluster.platform, { dependent: { runsEverywhere: () => true, status } });
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  expect((await trial.state()).verdict?.failures).toEqual(failures);
+});
+
 test('after a lost write, the files of all members are kept before anything else is read', async () => {
   const { trial, events } = await restarts('3.8.0');
   trial.cluster.trouble.onAction = () => void (trial.cluster.trouble.writeProbe = { readsMissing: 1 });

@@ -8,7 +8,7 @@ import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
 import { serverReports } from '../../model/server-report.js';
 import type { Failure } from '../contract/failure.js';
-import { needsRebuild } from '../contract/member-checks.js';
+import { mayHaveOnlyCopy } from '../contract/member-checks.js';
 import type { GateResult } from '../gate/wait-for-gate.js';
 import { isRollback, stepsTakenIn } from '../journal/run-state.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
@@ -55,7 +55,7 @@ export async function compareMembers(
     return null;
   }
   const about = differing.flatMap(({ host }) => host ?? []);
-  const withOwnWrites = differing.flatMap((finding) => (needsRebuild(finding) ? [] : (finding.host ?? [])));
+  const withOwnWrites = differing.filter(mayHaveOnlyCopy).flatMap(({ host }) => host ?? []);
   const failure: Failure = {
     code: 'diverged',
     responsible: 'cluster',

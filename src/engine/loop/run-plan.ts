@@ -59,7 +59,7 @@ async function runToEnd(run: Run, memory: Memory): Promise<RunEnd> {
 }
 
 /** A failing ensemble does not keep the run open: all its steps are done, and each repair needs the lock. */
-async function judgeAndLeave(run: Run): Promise<RunEnd> {
+export async function judgeAndLeave(run: Run): Promise<RunEnd> {
   const verdict = await finalVerdict(run);
   return verdict === null ? pausedBy('abort') : leaveCluster(run, verdict);
 }
@@ -216,7 +216,7 @@ export async function runTasks(
  * Deletes the nodes of the write probe and releases the lock. If the release has no answer, the run only pauses: a lock
  * that stays would block every later run, and `resume` releases it.
  */
-export async function leaveCluster(run: Run, verdict?: FinalVerdict): Promise<RunEnd> {
+async function leaveCluster(run: Run, verdict: FinalVerdict): Promise<RunEnd> {
   const { purpose, plan } = run.log.state();
   const gone = notRebuiltYet(plan.gone, plan.stages);
   const lock = await confirmLock(run);
@@ -232,7 +232,7 @@ export async function leaveCluster(run: Run, verdict?: FinalVerdict): Promise<Ru
     const reason = "everything is done, but the cluster's lock could not be released";
     return { kind: 'paused', reason, seen: [released.reason] };
   }
-  await run.log.append({ kind: 'run-finished', ...(verdict && { verdict }) });
+  await run.log.append({ kind: 'run-finished', verdict });
   return finished;
 }
 

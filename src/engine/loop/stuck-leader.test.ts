@@ -19,6 +19,7 @@ async function runWith(steps: number, needed: number, start = (trial: Trial) => 
         : [],
     dependent: {
       runsEverywhere: () => true,
+      status: async () => undefined,
       restart: async (address: string) => {
         restarts.push(`${address} after the record ${trial.records.at(-1)?.kind}`);
         return null;

@@ -5,6 +5,7 @@ import { familyOf } from '../../model/family.js';
 import type { ServerReport, ServiceObservation } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
 import type { MemberFinding } from '../contract/member-checks.js';
+import type { ServiceStatus } from '../contract/service-status.js';
 import { type ClusterSnapshot, reconfigurableHost } from './cluster-snapshot.js';
 import type { EnsembleConflict } from './ensemble-conflicts.js';
 import { type EnsembleHealth, ensembleHealth, type Writes } from './ensemble-health.js';
@@ -13,14 +14,17 @@ interface JudgedEnsemble {
   readonly writes: Writes;
   readonly conflicts: readonly EnsembleConflict[];
   readonly findings: readonly MemberFinding[];
+  /** Mesos on DC/OS. */
+  readonly dependent?: ServiceStatus['dependent'];
 }
 
-/** A clause each, the worst first. Empty: nothing shows that clients can't write, or that the members disagree. */
-export function failuresOf({ writes, conflicts, findings }: JudgedEnsemble): readonly string[] {
+/** A clause each, the worst first. Empty: nothing shows that clients can't write, that the members disagree, or that Mesos is down. */
+export function failuresOf({ writes, conflicts, findings, dependent }: JudgedEnsemble): readonly string[] {
   return [
     ...(writes === 'no' ? ['there is no quorum'] : []),
     ...new Set(conflicts.map(({ kind }) => `conflict (${kind})`)),
     ...codesOnHosts(findings.filter(({ effect }) => effect === 'other-data')),
+    ...(dependent?.findings ?? []).flatMap(({ effect, seen }) => (effect === 'outage' ? seen : [])),
   ];
 }
 

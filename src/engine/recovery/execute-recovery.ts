@@ -13,7 +13,7 @@ import { type GateResult, waitForGate, type GateWait } from '../gate/wait-for-ga
 import { writing } from '../journal/journal.js';
 import { areWritesVerified, hasBegunToStop } from '../journal/run-state.js';
 import { describeHolder, heldLock, unanswered } from '../lock/held-lock.js';
-import { leaveCluster, runTasks, withoutWrongServers } from '../loop/run-plan.js';
+import { judgeAndLeave, runTasks, withoutWrongServers } from '../loop/run-plan.js';
 import { pausedBy, recordEnd, type Run, type RunEnd } from '../run/run.js';
 import { verifyWrites } from '../tasks/verify-writes.js';
 import { withStartCauses } from './failed-start.js';
@@ -111,7 +111,7 @@ async function afterStart(run: RecoveryRun, stage: Stage): Promise<RunEnd> {
   };
   if (areWritesVerified(run.log.state())) {
     const taken = await takeClusterLock(run);
-    return taken.kind === 'finished' ? leaveCluster(locked) : taken;
+    return taken.kind === 'finished' ? judgeAndLeave(locked) : taken;
   }
   try {
     await writing(() => run.writeProbe.start(addressesIn(stage.ensemble)));
@@ -121,7 +121,7 @@ async function afterStart(run: RecoveryRun, stage: Stage): Promise<RunEnd> {
     await writing(() => run.writeProbe.stop());
   }
   const verified = await verifyWrites(locked, (lookUp) => untilAnswered(run, lookUp));
-  return verified.kind === 'finished' ? leaveCluster(locked) : verified;
+  return verified.kind === 'finished' ? judgeAndLeave(locked) : verified;
 }
 
 /** The lock comes between two gates: as early as a quorum serves, and not only after the hold. */

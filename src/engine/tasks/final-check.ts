@@ -3,7 +3,8 @@
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import { notRebuiltYet } from '../../planner/stage-state.js';
 import type { FinalVerdict } from '../contract/final-verdict.js';
-import { needsRebuild, weakensMember } from '../contract/member-checks.js';
+import { mayHaveOnlyCopy, weakensMember } from '../contract/member-checks.js';
+import { verdictIn } from '../contract/verdict.js';
 import type { RunState } from '../journal/run-state.js';
 import { failuresOf, healthIn } from '../observe/cluster-failures.js';
 import { takeSnapshot } from '../observe/cluster-snapshot.js';
@@ -16,20 +17,22 @@ export async function finalVerdict(run: Run): Promise<FinalVerdict | null> {
   const { platform, signal, log } = run;
   const state = log.state();
   const members = membersAtEnd(state);
-  const [{ checks }, ensemble] = await Promise.all([
+  const [{ checks, verdicts }, ensemble] = await Promise.all([
     platform.examine({ depth: 'deep', members, clusterFile: state.clusterFile, say: run.note }, signal),
     judgeEnsemble(run, members),
   ]);
   if (signal.aborted) return null;
   const { findings, dataCompared, znodes } = checks;
-  const withOwnData = findings.flatMap((finding) =>
-    finding.effect === 'other-data' && !needsRebuild(finding) ? (finding.host ?? []) : [],
-  );
+  const withOwnData = findings.filter(mayHaveOnlyCopy).flatMap(({ host }) => host ?? []);
   await keepFilesOf(run, withOwnData);
+  const unreadLogs = members.filter((member) =>
+    ['unread', 'unavailable'].includes(verdictIn(verdicts, 'data', member).kind),
+  );
   return {
     failures: failuresOf({ ...ensemble, findings }),
     dataCompared,
     ...(znodes && { znodes }),
+    ...(unreadLogs.length > 0 && { unreadLogs }),
     defects: findings
       .filter(weakensMember)
       .map(({ code, host, seen, remedy }) => ({ code, host: host ?? 'the ensemble', seen, remedy })),
@@ -42,14 +45,24 @@ function membersAtEnd({ plan, observers, lost }: RunState): readonly Address[] {
   return addressesIn(plan.to, observing).filter((address) => !absent.includes(address));
 }
 
+/** An agent can wait this long before it registers with a new Mesos leader (`REGISTER_RETRY_INTERVAL_MAX`). */
+const dependentLimitMs = 60_000;
+
+/** A failure counts only if it lasts. */
 async function judgeEnsemble(run: Run, members: readonly Address[]) {
+  const { platform, signal } = run;
   const { to } = run.log.state().plan;
-  const look = async () => {
-    const { reports, health } = healthIn(await takeSnapshot(run.platform, members, run.signal), to);
-    return { writes: health.writes, conflicts: ensembleConflicts(reports, health, to) };
-  };
-  const first = await look();
-  if (failuresOf({ ...first, findings: [] }).length === 0) return first;
-  await run.sleep(conflictRecheckMs, run.signal);
-  return look();
+  const voters = addressesIn(to).filter((address) => members.includes(address));
+  const limitMs = platform.dependent === null ? conflictRecheckMs : dependentLimitMs;
+  const beganMs = run.elapsedMs();
+  for (let isLast = false; ; isLast = run.elapsedMs() - beganMs >= limitMs) {
+    const [snapshot, dependent] = await Promise.all([
+      takeSnapshot(platform, members, signal),
+      platform.dependent?.status(voters, signal),
+    ]);
+    const { reports, health } = healthIn(snapshot, to);
+    const seen = { writes: health.writes, conflicts: ensembleConflicts(reports, health, to), dependent };
+    if (isLast || signal.aborted || failuresOf({ ...seen, findings: [] }).length === 0) return seen;
+    await run.sleep(conflictRecheckMs, signal);
+  }
 }

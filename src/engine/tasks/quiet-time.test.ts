@@ -29,6 +29,7 @@ async function quietTrial(
 function completeOnceNobodyIsMissing({ cluster }: Trial): void {
   Object.assign(cluster.platform, {
     dependent: {
+      status: async () => undefined,
       runsEverywhere: ({
         expectation,
       }: {

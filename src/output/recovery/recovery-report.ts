@@ -1,6 +1,7 @@
 // The parts of a report that differ for a recovery. It must not claim what the report of a change can: that no
 // write is lost, or for how long clients could not write.
 
+import { isFailing } from '../../engine/journal/run-state.js';
 import { spell } from '../../engine/contract/next-command.js';
 import { duration } from '../../model/duration.js';
 import { countWords, moment } from '../../model/wording.js';
@@ -149,11 +150,12 @@ function checkedWords(report: ReportBody, { integrity }: Recovery['source']): st
 }
 
 function toDoAnswer(
-  { run, status, failure, purpose, tasks }: RunReport,
+  { run, status, failure, purpose, tasks, verdict }: RunReport,
   { gone }: Recovery,
   usual: Answer,
 ): Answer {
   if (failure !== null || status === 'running' || status === 'stopped' || purpose !== 'apply') return usual;
+  if (isFailing({ verdict })) return usual;
   if (status === 'abandoned')
     return { text: 'Check the members', more: 'The recovery was given up or replaced.', tone: 'warn' };
   if (status !== 'finished')

@@ -61,6 +61,12 @@ function soakNotes({ tasks, approvals }: RunReport): readonly string[] {
   return [`${duration(watchedMs)} of that was the soak${ended}`];
 }
 
+function unreadLogsWords(verdict: RunReport['verdict']): string {
+  return verdict?.unreadLogs === undefined
+    ? ''
+    : ` The logs of ${formatList(verdict.unreadLogs)} were not read.`;
+}
+
 function dataAnswer({ verifiedWrites, verdict, total, keptDisks = [] }: RunReport): Answer {
   if (verifiedWrites === null)
     return {
@@ -75,7 +81,7 @@ function dataAnswer({ verifiedWrites, verdict, total, keptDisks = [] }: RunRepor
       tone: 'bad',
     };
   const { dataCompared = 'nothing', znodes, defects = [] } = verdict ?? {};
-  const lookedUp = `${countWords(acknowledged, 'write')} of the run’s own probe looked up on ${countWords(members.length, 'member')}. ${comparisonSentences({ dataCompared, znodes })}`;
+  const lookedUp = `${countWords(acknowledged, 'write')} of the run’s own probe looked up on ${countWords(members.length, 'member')}. ${comparisonSentences({ dataCompared, znodes })}${unreadLogsWords(verdict)}`;
   if (defects.some(({ code }) => isCheckCode(code) && effectOfCode[code] === 'other-data'))
     return {
       text: 'Writes are missing on members',

@@ -130,7 +130,7 @@ export function comparisonSentences({
       return `The data were compared by the values and zxids of ${countWords(compared, 'znode')}.${rest}`;
     }
     case 'node-counts':
-      return 'The data were compared only by the number of znodes, not by digests.';
+      return 'The values of the znodes were not compared, only their number.';
     case 'nothing':
       return 'The data of the members were not compared.';
   }

@@ -21,7 +21,7 @@ function ownFindings({ services, members }: ClusterStatus): readonly DependentFi
 /** Clauses for the verdict, without the services that do not answer: `risksOf` in verdict.ts names those. */
 export function dependentReasons(
   status: ClusterStatus,
-  effect: DependentFinding['effect'],
+  effect: Exclude<DependentFinding['effect'], 'outage'>,
 ): readonly string[] {
   const name = status.services?.dependent?.service.toLowerCase() ?? '';
   const silent = (status.services?.members ?? []).filter(({ states }) => states[name] === null);

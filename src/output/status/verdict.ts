@@ -17,7 +17,7 @@ export interface JudgedStatus {
 
 /** What is known to be wrong counts before what is not known. An ensemble with an unread member is never healthy. */
 export function judgeStatus(status: ClusterStatus): JudgedStatus {
-  const failures = [...failuresIn(status), ...dependentReasons(status, 'outage')];
+  const failures = failuresIn(status);
   if (failures.length > 0) return { verdict: 'failing', reasons: failures };
   const doubts = doubtsOf(status);
   if (status.writes === 'unknown')
@@ -43,7 +43,7 @@ export function judgeStatus(status: ClusterStatus): JudgedStatus {
 
 /** Whether clients of ZooKeeper can write, and the members agree, also in their data. That decides the exit status. */
 export function isWorking(status: ClusterStatus): boolean {
-  return status.writes === 'yes' && failuresIn(status).length === 0;
+  return status.writes === 'yes' && failuresIn({ ...status, services: undefined }).length === 0;
 }
 
 /** The client ports can leave open what the hosts show: that no member serves. */
@@ -55,8 +55,9 @@ export function knownWrites({ writes, members }: ClusterStatus): ClusterStatus['
 }
 
 function failuresIn(status: ClusterStatus): readonly string[] {
-  const { conflicts, checks } = status;
-  return failuresOf({ writes: knownWrites(status), conflicts, findings: checks?.findings ?? [] });
+  const { conflicts, checks, services } = status;
+  const findings = checks?.findings ?? [];
+  return failuresOf({ writes: knownWrites(status), conflicts, findings, dependent: services?.dependent });
 }
 
 /** This advice turns into a defect without anybody's doing, or clients feel it when another member fails. */

@@ -182,6 +182,8 @@ function dcosPlatform(hosts: DcosHosts): Platform {
     dependent: {
       observe: (address, members, signal) =>
         mesos.state(address, [...new Set([address, ...members])], signal),
+      status: async (masters, signal) =>
+        (await serviceStatus({ cluster: { ...cluster, masters }, transport, signal })).dependent,
       restart: (address, signal) => restartMesosMaster({ transport, signal }, address),
       runsEverywhere: (moment) => openGates(version, moment).length === moment.expectation.running.length,
     },

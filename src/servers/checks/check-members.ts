@@ -7,7 +7,6 @@ import {
   weakensMember,
   withClusterFile,
   worstFirst,
-  hasOtherHistory,
   withRemedy,
 } from '../../engine/contract/member-checks.js';
 import type { HostUnknown } from '../../engine/contract/observation.js';
@@ -41,6 +40,7 @@ import { type EnsembleRule, eachMember, ruleVerdicts, type MemberAnswers, member
 import { compareData, sameDataVerdicts } from './data/same-data.js';
 import { withZnodesCompared } from './data/same-znodes.js';
 import { type HistoryQueries, historyCheck } from './data/other-history.js';
+import { withoutHarmfulAdvice } from './harmful-advice.js';
 import { mergePasses, type MemberState, unreadIn, type CheckPass } from './merge-check-passes.js';
 
 /** What a platform gives to the checks. `Member` has what its own checks need too. */
@@ -150,16 +150,6 @@ function shownFindings(
     .filter(({ host }) => failing.every((one) => one.host !== host))
     .map((finding) => (remedy === undefined ? finding : withRemedy(finding, remedy)));
   return worstFirst([...waiting, ...findings]);
-}
-
-/** The commands of the other checks start or rebuild a member. */
-function withoutHarmfulAdvice(findings: readonly MemberFinding[]): readonly MemberFinding[] {
-  return findings.map((finding) => {
-    const history = findings.find((one) => hasOtherHistory(one) && one.host === finding.host);
-    return history === undefined || hasOtherHistory(finding) || finding.commands === undefined
-      ? finding
-      : withRemedy(finding, `first decide which data are right: see ${history.code}`);
-  });
 }
 
 /** `services`: of all members. `asked`: the members whose hosts this depth reads. */
