@@ -24,7 +24,8 @@ export function timeWithoutQuorum(
   before: Moment,
   { kind, server }: ServerStep,
 ): number {
-  if (gate === null) return 0;
+  // A stop and its fence together take as long as a restart.
+  if (gate === null || kind === 'fence') return 0;
   const { from, to } = topology.views;
   const untouched = before.running & before.from;
   const restarted = isOpen(topology, gate, before) ? before.serving & before.to : 0;

@@ -34,7 +34,11 @@ export function forbidden(servers: SimulatedServers, action: Action, stage: Stag
   const isIdle = serving.length > 0 && !serving.includes(action.address);
   // A rollback has no planned steps, and a stored plan can be older than the rule for these releases.
   const mustNotOutlive = ['3.4.10', '3.4.11', '3.5.3'].includes(host.version ?? servers.version);
-  const mayStopAll = stage.fullStop || (action.kind === 'stop' && mustNotOutlive);
+  // In a planned outage, members that stay stop together if their election would stall otherwise.
+  const mayAvoidStall =
+    stage.steps.some(({ failureTolerance }) => failureTolerance < 0) &&
+    idOf(stage.ensemble, action.address) !== undefined;
+  const mayStopAll = stage.fullStop || (action.kind === 'stop' && (mustNotOutlive || mayAvoidStall));
   if (!takesDown || isIdle || mayStopAll) return null;
   const missing = membersToServe(servers, stage).find(
     (address) =>

@@ -120,7 +120,7 @@ describe('a step that leads to a counterexample is excluded, and the search cont
 
   const cheapest = 'install d, update a, update b, update c, install e';
   // On 3.4 the acknowledgement of a new member counts before a majority has it in its list (M.5).
-  const known = 'update a, update c, install d, update b, install e';
+  const known = 'update a, update b, install d, update c, install e';
 
   test.each([
     ['3.4.6', known],
