@@ -3,7 +3,6 @@
 
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { onChartRequests, whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
-import { sweep } from '../../support/all-cases.js';
 import { runKilled } from '../../support/commands/run-killed.js';
 import { expectStatus, installRelease, labOfFile, type Release } from '../../support/kubernetes-release.js';
 
@@ -37,7 +36,7 @@ describe.skipIf(lacking !== null)(`all pods stop once${lacking === null ? '' : `
     const zk = await install('restart');
     const [leader, follower, faults] = [await zk.leader(), await zk.follower(), await zk.load()];
     const chosen = [`step-acted stop ${follower}`, `step-intent stop ${leader}`, 'step-acted start'];
-    const args = await apply(zk, '--restart', leader, follower);
+    const args = await apply(zk, '--restart', `${leader},${follower}`);
 
     expectStatus((await runKilled(zk.home, args, { chosen, each: 'step-' }, zk.killed)).end, 0);
 
@@ -92,7 +91,7 @@ describe.skipIf(lacking !== null)(`all pods stop once${lacking === null ? '' : `
     await expectNoneOutlived(zk);
   });
 
-  test('in an upgrade, after the remedy for OrderedReady', sweep, async () => {
+  test('in an upgrade, after the remedy for OrderedReady', async () => {
     await lab().addRelease('3.4.14');
     const zk = await install('upgrade', { podManagementPolicy: 'OrderedReady', updateStrategy: 'OnDelete' });
     const faults = await zk.load();

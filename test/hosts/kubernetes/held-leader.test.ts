@@ -5,7 +5,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
-import { sweep } from '../../support/all-cases.js';
 import { expectStatus, installRelease, labOfFile } from '../../support/kubernetes-release.js';
 
 const lacking = whyNoKubernetes();
@@ -47,7 +46,7 @@ describe.skipIf(lacking !== null)(
     test('with --keep-pods, it is the only new one, and kill -9 leaves it stopped', async () => {
       const zk = await install('kept');
       const [leader, uids, faults] = [await zk.leader(), await zk.uids(), await zk.load()];
-      const args = ['--restart', leader, await zk.follower(), '--keep-pods'];
+      const args = ['--restart', `${leader},${await zk.follower()}`, '--keep-pods'];
       expect(expectStatus(await zk.run('plan', ...args), 0)).toContain(`${leader} will get a new pod`);
 
       zk.beforeKubectl('case "$*" in *deleteFromPrimitiveList*) kill -9 $PPID; exit 1 ;; esac');
@@ -63,7 +62,7 @@ describe.skipIf(lacking !== null)(
       await zk.expectAsInstalled();
     });
 
-    test('an account that may not hold it is refused before any stop', sweep, async () => {
+    test('an account that may not hold it is refused before any stop', async () => {
       const zk = await install('refused', 'restart');
       const uids = await zk.uids();
       expect(expectStatus(await zk.run('apply', '--restart', '--yes'), 5)).toContain('may not patch');
