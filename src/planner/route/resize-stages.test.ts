@@ -7,6 +7,7 @@ import { playSteps } from '../predict/predict.js';
 import type { PlanRequest } from '../request.js';
 import { scriptOf } from '../schedule/proved-schedule.js';
 import { stateAtStart } from '../stage-state.js';
+import { longestWriteGapMs, planTimeline } from '../timeline/timeline.js';
 import { checkPlan } from '../verify/check-plan.js';
 
 const pods = (length: number) => Array.from({ length }, (_, n) => ({ id: n + 1, address: `zk-${n}` }));
@@ -62,6 +63,12 @@ test.each([
       ([, kind, outage, replicas, last]) => `${kind} ${replicas} ${last}${outage ? ' outage' : ''}`,
     ),
   ).toEqual(expected);
+});
+
+test('the pause of a full stop includes the starts of new pods', () => {
+  const change = { kind: 'restart', members: ['zk-0'], work: {} } as const;
+  const plan = planFrom({ ...resize(3, 3, { zookeeper: '3.4.10' }), change });
+  expect(longestWriteGapMs(planTimeline(plan))).toBe(62_000);
 });
 
 test('a leaving leader must restart before a full stop, after which a pod leads that stays', () => {

@@ -27,9 +27,11 @@ export function plainGaps(stages: readonly Stage[], basis: TimeBasis): readonly 
 
 function writeGapMs(stage: Stage, step: Step, previous: Step | undefined, basis: TimeBasis): number {
   const { platform, size } = basis;
-  const { stepMs, holdMs = 0, returnMs = restartMs } = traitsOf(platform);
+  const { stepMs, holdMs = 0, returnMs } = traitsOf(platform);
   const [loadMs, snapshotMs] = [addedMs('start', size), addedElectionMs(basis.zookeeper, size)];
-  if (stage.fullStop) return step === endOfFullStop(stage) ? fullStopMs + loadMs + snapshotMs : 0;
+  // Where members must first find each other again, as new pods do, the steps of a full stop add up.
+  if (stage.fullStop && returnMs === undefined)
+    return step === endOfFullStop(stage) ? fullStopMs + loadMs + snapshotMs : 0;
   if (isByReconfiguration(stage)) return step.elections * (handOverMs + snapshotMs);
   const awayMs = step.failureTolerance < 0 ? bootMs(stage, step) : 0;
   // Without a leader the gap lasts until a later step completes a quorum, not only until a server is back.
@@ -41,7 +43,7 @@ function writeGapMs(stage: Stage, step: Step, previous: Step | undefined, basis:
   const oneMs = oneElectionMs(basis, restartFactsOf(stage).versions?.from);
   if (step.failureTolerance >= 0) return step.elections * oneMs;
   // Without a quorum there is no service until the server is back, and a leader is elected.
-  return awayMs + returnMs + loadMs + Math.max(1, step.elections) * oneMs;
+  return awayMs + (returnMs ?? restartMs) + loadMs + Math.max(1, step.elections) * oneMs;
 }
 
 /** A full stop was measured as a whole. Its time counts for the step after which the ensemble serves again. */

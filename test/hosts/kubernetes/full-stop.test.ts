@@ -17,7 +17,8 @@ async function apply(zk: Release, ...change: string[]) {
 async function expectNoneOutlived(zk: Release) {
   for (const pod of Object.keys(await zk.uids())) {
     const log = await zk.kubectl('logs', pod);
-    const served = /Getting a (diff|snapshot) from the leader|Have quorum of supporters/.exec(log);
+    const served =
+      /Getting a (diff|snapshot) from|Truncating log to get in sync|Have quorum of supporters/.exec(log);
     expect(served, log.slice(-3000)).not.toBeNull();
     expect(log.slice(served?.index), pod).not.toContain('New election');
   }
