@@ -83,7 +83,7 @@ export interface Platform {
   readonly restartProcess?: (address: Address, signal: AbortSignal) => Promise<Outcome>;
   /**
    * The one examination of hosts: whether the members could start again and survive an election, why one does not serve, and
-   * what the steps of a plan need. It changes no file and no node. Only a deep one takes longer than 30 s.
+   * what the steps of a plan need. It changes no file and no node. Only a deep one takes longer than 30 s, or one that finds other znodes.
    */
   examine(request: ExamRequest, signal: AbortSignal): Promise<Examination>;
   /** Copies the snapshots and logs of a running or stopped server to a folder on its host, if that leaves the server enough space. */

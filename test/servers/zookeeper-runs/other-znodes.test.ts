@@ -70,7 +70,7 @@ test('a member that lacks ten znodes gets the data again in the same run', async
   expect(end.status, end.err).toBe(0);
   expect(end.err).toContain(`the data of ${follower} differ`);
   await expectEqualTrees();
-}, 300_000);
+});
 
 test('a member with another value stops the run with its files kept, and the advice leads to equal data', async () => {
   const [follower, end] = await restartWith((all) =>
@@ -85,6 +85,8 @@ test('a member with another value stops the run with its files kept, and the adv
   const kept = readdirSync(copies).find((name) => name.startsWith('disk-')) ?? expect.fail('nothing is kept');
   expect(readdirSync(join(copies, kept, 'version-2'))).toContain('log.100000001');
 
+  // Each further check reads the whole tree, which the client would let grow.
+  await load.stop();
   const name = /runs --abandon (\S+)/.exec(end.err)?.[1] ?? expect.fail(end.err);
   expect((await run(place.home, 'runs', '--abandon', name)).status).toBe(0);
   const status = await cli('status', '--deep');
@@ -93,4 +95,4 @@ test('a member with another value stops the run with its files kept, and the adv
   expect(rebuilt.status, rebuilt.err).toBe(0);
   expect(rebuilt.out).toContain('by the values and zxids');
   await expectEqualTrees();
-}, 400_000);
+});

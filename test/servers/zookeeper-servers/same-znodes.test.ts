@@ -102,7 +102,6 @@ test.each(cases(['3.4.14', '3.9'], ['3.4.6', '3.4.8', '3.5.10']))(
     }
     expect(faultsOf(judge(await load.stop(), await readTrees(clientPorts())))).toEqual([]);
   },
-  300_000,
 );
 
 test('what the end of a leader of 3.4.10 leaves is found under load, and no only copy is offered for a rebuild', async () => {
@@ -131,4 +130,4 @@ test('what the end of a leader of 3.4.10 leaves is found under load, and no only
   };
   for (const member of members.filter((one) => status.out.includes(`--rebuild ${one}`)))
     expect(failuresWithout(member)).toBe(failuresWithout('none'));
-}, 600_000);
+});

@@ -122,6 +122,7 @@ test('equal zxids do not hide another value', async () => {
   const odd = [new Map(usual.at(-1)).set('/a', { ...znodeAt(1n), checksum: 'other' })];
   const { differences } = await compareServedTrees(served([odd, usual, usual]), [], whole);
   expect(differences).toMatchObject([{ path: '/a', odd: ['zk1'], ahead: ['zk1'] }]);
+  expect(differences[0]?.words).toContain('other content at that zxid on zk2 and zk3');
 });
 
 test('the given znodes are compared beyond the limit of the walk', async () => {

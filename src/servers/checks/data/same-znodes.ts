@@ -108,14 +108,15 @@ async function compareTrees(
   return typeof result === 'string' && !ports.signal.aborted ? attempt() : result;
 }
 
-/** Only the whole tree shows that a member which differs has no write of its own. */
+/** Only the whole tree shows that a member which lacks writes has no write of its own. */
 async function widened(
   ports: HistoryQueries,
   members: readonly Address[],
   first: TreeComparison | string,
 ): Promise<TreeComparison | string> {
-  if (typeof first === 'string' || !first.isCutShort || first.differences.length === 0) return first;
-  const wider = await compareTrees(ports, members, [], scopes.deep);
+  if (typeof first === 'string' || !first.isCutShort) return first;
+  if (members.every((member) => oddnessOf(member, first.differences)?.hasOwnWrite !== false)) return first;
+  const wider = await compareTrees(ports, members, [], scopes['every-disk']);
   return typeof wider === 'string'
     ? first
     : { ...wider, differences: [...first.differences, ...wider.differences] };

@@ -95,9 +95,10 @@ export function confirmedDifferences(
           znode !== other && znode !== 'absent' && (other === 'absent' || aspect.isAhead(znode, other)),
       ),
     );
+    const states = groups.map(({ znode }) => (znode === 'absent' ? 'is missing' : aspect.words(znode)));
     const clauses = groups.map(
-      ({ znode, members: hosts }) =>
-        `${znode === 'absent' ? 'is missing' : aspect.words(znode)} on ${formatList(hosts)}`,
+      ({ members: hosts }, index) =>
+        `${states[index] === states[index - 1] ? 'has other content at that zxid' : states[index]} on ${formatList(hosts)}`,
     );
     return {
       path,

@@ -118,7 +118,10 @@ export async function keepAfterLoss(access: DiskAccess, address: Address): Promi
   const decision = decided.kind === 'keep' ? await keepFiles(access, step, decided) : decided;
   if (decision.kind === 'nothing-to-keep' || decision.kind === 'contained') return { kind: 'no-data' };
   if (decision.kind !== 'keep') return { kind: 'not-kept', reason: decision.reason };
-  return { kind: 'kept', kept: { ...decision.kept, reason: 'it can have writes that other members lack' } };
+  return {
+    kind: 'kept',
+    kept: { ...decision.kept, reason: 'the run has found a write missing on a member' },
+  };
 }
 
 /** Returns `decision` if the files are kept now. */
