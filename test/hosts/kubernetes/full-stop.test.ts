@@ -106,4 +106,19 @@ describe.skipIf(lacking !== null)(`all pods stop once${lacking === null ? '' : `
     await expectNoneOutlived(zk);
     expect(await zk.inPod('zk-0', 'printf srvr | nc -w 2 127.0.0.1 2181')).toContain('3.4.14');
   });
+
+  test('by hand, as the refusal says, on a release that never finds a new pod', async () => {
+    await Promise.all(['3.4.6', '3.4.14'].map((release) => lab().addRelease(release)));
+    const zk = await install('by-hand', { release: '3.4.6' });
+    const faults = await zk.load();
+    const refusal = expectStatus(await zk.run(...(await apply(zk, '--restart'))), 5);
+    expect(refusal).toContain('delete pod zk-0 zk-1 zk-2');
+
+    await zk.helm({ release: '3.4.14', updateStrategy: 'OnDelete' });
+    await zk.kubectl('delete', 'pod', ...pods(3));
+    await zk.whenWhole();
+
+    expect(await faults()).toEqual([]);
+    expectStatus(await zk.run('plan', '--restart'), 0);
+  });
 });

@@ -39,7 +39,7 @@ const exceptions: readonly (readonly [string, string, string])[] = [
   ['dcos-masters.md', 'begins a new, empty log', 'no advice'],
   ['check-pages.ts', 'or a tool that prunes objects', 'a cause, and no advice'],
   ['move-tasks.ts', 'if it never had a vote', 'a task of the run, which compares the disk first'],
-  ['check-pods.ts', 'the StatefulSet without its pods', 'pods and claims stay'],
+  ['end-pod.ts', 'the StatefulSet without its pods', 'pods and claims stay'],
   ['used-hosts.ts', "quote('rm', '-rf'", 'the same command has copied the data before'],
   ['kubernetes.md', 'kubectl delete pvc "$claim"', 'the same command has set the volume to Retain'],
   ['kubernetes.md', 'If the claim still has a pod', 'its volume is retained'],

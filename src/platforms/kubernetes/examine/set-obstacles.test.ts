@@ -27,6 +27,14 @@ test('members that keep an address for ever would not find a new pod', () => {
   expect(obstacle).toMatchObject({ effect: 'no-run', seen: expect.stringContaining('for ever') as unknown });
 });
 
+test.each(['3.4.6', '3.5.3'])('%s would not either, so all its pods must end at once', (version) => {
+  const cluster = storedSet();
+  const servers = cluster.found.servers && { ...cluster.found.servers, version };
+  const [obstacle] = setObstacles({ ...cluster, found: { ...cluster.found, servers } }, viewOf());
+  expect(obstacle?.effect).toBe('no-run');
+  expect(obstacle?.remedy).toMatch(/delete pod zk-0 zk-1 zk-2$/);
+});
+
 test('no run begins if no server could be read in its container', () => {
   const cluster = storedSet();
   const found = { ...cluster.found, servers: null, unread: 'it has no /bin/sh' };

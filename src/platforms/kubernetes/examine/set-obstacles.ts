@@ -2,6 +2,7 @@
 
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { Resize } from '../../../model/change/replicas.js';
+import { podDeletionAdvice } from '../../../model/data-advice.js';
 import { addressesIn } from '../../../model/ensemble.js';
 import { needsRemedy } from '../../../model/releases.js';
 import { formatList } from '../../../model/wording.js';
@@ -12,7 +13,7 @@ import type { SetCluster } from '../cluster-file.js';
 import { hasOldTemplate, outdatedPods } from '../observe/pod-state.js';
 import { votingPods } from '../observe/set-hosts.js';
 import { resizeObstacle } from './resize-obstacles.js';
-import { noAnswerRemedy } from '../api/kubectl.js';
+import { kubectlLine, noAnswerRemedy } from '../api/kubectl.js';
 
 type SetRule = (cluster: SetCluster, view: SetView) => MemberFinding | null;
 
@@ -112,7 +113,7 @@ export function mountOf(
 }
 
 /** Each new pod has a new address, which the others would never learn. */
-const endlessCache: SetRule = ({ found: { servers } }) => {
+const endlessCache: SetRule = ({ kubernetes, found: { servers } }, { set }) => {
   if (servers === null) return null;
   const { version, cacheSeconds } = servers;
   if (version !== '' && needsRemedy([version], 'restart-for-address'))
@@ -120,7 +121,7 @@ const endlessCache: SetRule = ({ found: { servers } }) => {
       'unsupported-setting',
       null,
       `ZooKeeper ${version} never learns the address of a new pod`,
-      'use a newer image',
+      `set the newest image of that series in the chart, with the update strategy OnDelete. Then end all pods at once, which is an outage. ${podDeletionAdvice(kubectlLine(kubernetes, 'delete', 'pod', ...wantedPods(set)))}`,
     );
   if (cacheSeconds >= 0 && cacheSeconds <= shortCacheSeconds) return null;
   const time = cacheSeconds < 0 ? 'for ever' : `for ${cacheSeconds} s`;
