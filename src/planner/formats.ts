@@ -6,6 +6,7 @@ import { areSecurityRounds } from './route/setting-rounds.js';
 import { partsOf } from './work/added-restarts.js';
 import {
   beginsReconfiguration,
+  fullStopReleaseOf,
   isByReconfiguration,
   movesIn,
   reboots,
@@ -87,7 +88,7 @@ const features: readonly Feature[] = [
   {
     version: 11,
     name: '`fullStopFor`',
-    isIn: ({ stages }) => stages.some(({ fullStopFor }) => fullStopFor !== undefined),
+    isIn: ({ stages }) => stages.some((stage) => fullStopReleaseOf(stage) !== undefined),
   },
   { version: 11, name: '`otherReleases`', isIn: ({ otherReleases }) => otherReleases !== undefined },
 ];

@@ -1,14 +1,13 @@
 // The releases of ZooKeeper that a stage meets, and the rules that follow from them.
 
 import { compareVersions } from '../model/change/upgrade.js';
+import type { Address } from '../model/ensemble.js';
 import { familyOf, type ZooKeeperFamily } from '../model/family.js';
 import { type FoundHazard, hazardIn, needsRemedy } from '../model/releases.js';
 import type { ByList } from '../proof/zookeeper/topology.js';
 import type { Plan, Stage } from './plan.js';
-import type { PlanRequest } from './request.js';
-import type { StageState } from './stage-state.js';
 import { factsOf } from './work/rolling.js';
-import { type StageWork, upgradesIn } from './work/stage-work.js';
+import { fullStopReleaseOf, type StageWork, upgradesIn } from './work/stage-work.js';
 
 /**
  * The releases that the servers run before a change, `zookeeper` first. If no server has the family of `zookeeper`, the
@@ -17,7 +16,10 @@ import { type StageWork, upgradesIn } from './work/stage-work.js';
 export function requestedReleases({
   zookeeper,
   versions,
-}: Pick<PlanRequest, 'zookeeper' | 'versions'>): readonly string[] {
+}: {
+  readonly zookeeper: string;
+  readonly versions?: ReadonlyMap<Address, string>;
+}): readonly string[] {
   const running = [...(versions?.values() ?? [])].toSorted(compareVersions);
   const isRunning = running.some((version) => familyOf(version) === familyOf(zookeeper));
   return [...new Set([zookeeper, ...(isRunning ? running : [])])];
@@ -39,7 +41,7 @@ export function releasesInPlan(plan: Plan): readonly string[] {
 /** The hazard for which stages of a plan stop all servers. */
 export function hazardOfFullStops(stages: readonly Stage[]): FoundHazard | undefined {
   return hazardIn(
-    stages.flatMap(({ fullStopFor }) => fullStopFor ?? []),
+    stages.flatMap((stage) => fullStopReleaseOf(stage) ?? []),
     'full-stop',
   );
 }
@@ -55,8 +57,12 @@ function releasesAround(work: StageWork, releases: readonly string[]): ByList<re
   return { from: [versions.from], to: [versions.to, ...newer] };
 }
 
-export type ReleaseRules = Pick<StageState, 'otherFamilies' | 'mustNotOutlive'> &
-  Partial<Pick<StageState, 'family'>>;
+/** The fields of `StageState` that follow from the releases. */
+export interface ReleaseRules {
+  readonly family?: ZooKeeperFamily;
+  readonly otherFamilies?: readonly ZooKeeperFamily[];
+  readonly mustNotOutlive?: ByList<boolean>;
+}
 
 /** The rules for this work among servers of these releases. The family of the first release is that of the predictions. */
 export function releaseRules(work: StageWork, releases: readonly string[]): ReleaseRules {

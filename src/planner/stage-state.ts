@@ -5,7 +5,7 @@ import type { ObservedState } from '../proof/zookeeper/script.js';
 import { type ByList, isGone, type StageEnsembles, topologyOf } from '../proof/zookeeper/topology.js';
 import type { Plan, ServiceGate, Stage } from './plan.js';
 import { plannedReleases, type ReleaseRules, releaseRules } from './stage-releases.js';
-import { emptyHostsOf, type StageWork, workOf, workOn } from './work/stage-work.js';
+import { emptyHostsOf, fullStopReleaseOf, type StageWork, workOf, workOn } from './work/stage-work.js';
 
 /** A stage and its present state. Servers are all addresses of `from` and `to`. */
 export interface StageState extends StageEnsembles, Omit<ObservedState, 'serving'> {
@@ -91,11 +91,8 @@ export function rulesOf(
 }
 
 /** Whether all servers stop, whoever leads. For a hazard of their release they stop only if a leader must end. */
-export function isRequestedFullStop({
-  fullStop,
-  fullStopFor,
-}: Pick<Stage, 'fullStop' | 'fullStopFor'>): boolean {
-  return fullStop && fullStopFor === undefined;
+export function isRequestedFullStop(stage: Stage): boolean {
+  return stage.fullStop && fullStopReleaseOf(stage) === undefined;
 }
 
 /**

@@ -24,8 +24,9 @@ test('cells that never ran come first, and then the one whose last run is the ol
   ]);
 });
 
+const first = (seed: number) => longestWaitingFirst(allCells, [], seed).slice(0, 5).map(nameOf);
+
 test('the seed gives the order of the cells that never ran', () => {
-  const first = (seed: number) => longestWaitingFirst(allCells, [], seed).slice(0, 5).map(nameOf);
   expect(first(1)).toEqual(first(1));
   expect(first(1)).not.toEqual(first(2));
 });

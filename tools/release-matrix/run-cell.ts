@@ -45,11 +45,12 @@ async function judgeJob(program: Program, cell: Cell, seed: number): Promise<Res
   const { options, after } = changeOf(cell, labInstallCommand);
   const rollBackAt = cell.job === 'rollback' ? draw(seed, 'rollback') : null;
   const load = await startLoad({ addresses: clientAddresses(hosts) });
-  const claim = await runJob(program, { clusterFile, options, rollBackAt }).finally(async () => {
-    // A member that has a wrong log shows it when later creates take the same names.
-    await sleep(1000);
+  const claim = await runJob(program, { clusterFile, options, rollBackAt }).catch(async (error: unknown) => {
     await load.stop();
+    throw error;
   });
+  // A member that has a wrong log shows it when later creates take the same names.
+  await sleep(1000);
   const ledger = await load.stop();
   program.signal?.throwIfAborted();
   writeFileSync(join(program.home, 'ledger.json'), JSON.stringify(ledger));

@@ -83,11 +83,8 @@ export async function planRollback(ports: RollbackPorts, state: RunState): Promi
   if (missing.length + lost.length === 0) return { kind: 'nothing-to-undo' };
   const finished = undoStage(state, 'finished');
   if (finished !== null) return { kind: 'stage', stage: finished, copies: [] };
-  const isInFullStop = last?.fullStop === true && state.stages.at(-1)?.endedAt === null;
-  return {
-    kind: 'refused',
-    failure: isInFullStop ? fullStopMustEnd(state) : onlyForward(state, [...missing, ...lost], services),
-  };
+  const failure = fullStopMustEnd(state) ?? onlyForward(state, [...missing, ...lost], services);
+  return { kind: 'refused', failure };
 }
 
 /**
@@ -131,8 +128,10 @@ async function membersNotServing(
   }
 }
 
-/** The run itself has stopped the missing members, so they need neither a repair nor a recovery. */
-function fullStopMustEnd(state: RunState): Failure {
+/** In a full stop the run itself has stopped the missing members, so they need neither a repair nor a recovery. Null: none is open. */
+function fullStopMustEnd(state: RunState): Failure | null {
+  const begun = state.stages.at(-1);
+  if (begun?.endedAt !== null || plannedStage(state, begun.number)?.fullStop !== true) return null;
   return {
     code: 'no-schedule',
     responsible: 'operator',

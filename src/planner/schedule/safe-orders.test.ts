@@ -103,7 +103,10 @@ describe('on a release where no server may outlive its leader', () => {
     expect(plan.stages).toMatchObject([{ fullStop: true, fullStopFor: '3.4.10' }]);
     expect(plan.consents.allowOutage).toBe(false);
     expect(plan.findings).toContainEqual(
-      expect.objectContaining({ rule: 'full-stop', message: expect.stringContaining('ZOOKEEPER-2845') }),
+      expect.objectContaining({
+        rule: 'full-stop',
+        message: expect.stringContaining('ZOOKEEPER-2845') as string,
+      }),
     );
   });
 

@@ -333,6 +333,11 @@ export function hasPods({ platform }: Pick<Plan, 'platform'>): boolean {
   return traitsOf(platform).capabilities.replicas;
 }
 
+/** The release whose hazard makes this stage a full stop. */
+export function fullStopReleaseOf({ fullStopFor }: StageFrame): string | undefined {
+  return fullStopFor;
+}
+
 /** Whether only the containers of the servers restart. That then holds for all stages, also for an added one and a rollback. */
 export function keepsPods({ stages }: { readonly stages: readonly StoredWork[] }): boolean {
   return stages.some((stage) => rollingWorkOf(stage)?.how.kind === 'container');

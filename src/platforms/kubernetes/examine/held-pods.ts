@@ -3,6 +3,8 @@
 import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import { type Address, idOf } from '../../../model/ensemble.js';
 import { type FoundHazard, hazardIn } from '../../../model/releases.js';
+import { hazardOfFullStops } from '../../../planner/stage-releases.js';
+import { fullStopReleaseOf } from '../../../planner/work/stage-work.js';
 
 export interface HeldPods {
   readonly pods: readonly Address[];
@@ -11,14 +13,13 @@ export interface HeldPods {
 
 /** All pods that stay in a full stop, or the leader where its election can stall. Null: none. */
 export function heldPods({ stages }: PlannedSteps, releases: readonly string[]): HeldPods | null {
-  const stopsFor = stages.flatMap(({ fullStopFor }) => fullStopFor ?? []);
-  const hazard = hazardIn(stopsFor, 'full-stop') ?? hazardIn(releases, 'hold');
-  const pods = stages.flatMap(({ steps, ensemble, fullStopFor }) =>
-    steps
+  const hazard = hazardOfFullStops(stages) ?? hazardIn(releases, 'hold');
+  const pods = stages.flatMap((stage) =>
+    stage.steps
       .filter(({ kind, host, elections, failureTolerance }) =>
-        fullStopFor === undefined
+        fullStopReleaseOf(stage) === undefined
           ? (kind === 'restart' || kind === 'update') && elections > 0 && failureTolerance >= 0
-          : kind === 'stop' && idOf(ensemble, host) !== undefined,
+          : kind === 'stop' && idOf(stage.ensemble, host) !== undefined,
       )
       .map(({ host }) => host),
   );
