@@ -1,7 +1,10 @@
 // The three jobs of the runbook on ZooKeeper 3.4.8, 3.4.10 and 3.4.13, while the judge's client makes 500 writes a second.
 // @module-tag long
 
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { duration } from '../../../src/model/duration.js';
+import { planSchema } from '../../../src/planner/plan.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { sweep } from '../../support/all-cases.js';
 import { type DcosLab, dcosLab } from '../../support/dcos-lab/dcos-lab.js';
@@ -30,8 +33,11 @@ function onLab(version: string, spares: readonly string[]): void {
 }
 
 async function change(name: string, to: readonly string[], ...options: readonly string[]): Promise<void> {
-  await underLoad(lab, name, { from: masters, to }, async () => {
-    const end = await lab.cli('apply', '--target', to.join(), ...options, ...agreed);
+  const plan = await lab.plan('--target', to.join(), ...options);
+  const { expected } = planSchema.parse(JSON.parse(readFileSync(plan, 'utf8')));
+  const title = `${name} (plan: ${duration(expected.unavailableMs)})`;
+  await underLoad(lab, title, { from: masters, to }, async () => {
+    const end = await lab.cli('apply', plan, ...agreed);
     expect(end.status, end.err).toBe(0);
   });
   masters = to;
