@@ -16,7 +16,7 @@ let loads = 0;
 
 /**
  * Does the job, and checks that each of the masters `to` then serves every acknowledged write, and the same znodes as the
- * others. Prints `| name | writes | longest pause | all pauses |`.
+ * others. Prints `| name | writes | each pause | their sum |`.
  */
 export async function underLoad(
   lab: DcosLab,
@@ -37,8 +37,8 @@ export async function underLoad(
     await load.stop();
   }
   const ledger = await load.stop();
-  const longestMs = Math.max(0, ...ledger.pauses.map(({ lengthMs }) => lengthMs));
-  const cells = [name, ledger.acknowledged.length, duration(longestMs), duration(pausedMs(ledger))];
+  const pauses = ledger.pauses.map(({ lengthMs }) => duration(lengthMs)).join(', ');
+  const cells = [name, ledger.acknowledged.length, pauses, duration(pausedMs(ledger))];
   process.stdout.write(`| ${cells.join(' | ')} |\n`);
   expect(faultsOf(judge(ledger, await readTrees(clientOf(to))))).toEqual([]);
 }

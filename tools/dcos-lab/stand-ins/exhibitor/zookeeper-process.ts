@@ -95,11 +95,12 @@ export function zooKeeperProcess(order: {
   };
 }
 
-/** Like `zkServer.sh start`, with a small heap. */
+/** Like `zkServer.sh start`, with a heap that begins small. Several jobs under load leave 200,000 znodes. */
 function javaArguments(jars: string, paths: ZooKeeperPaths): readonly string[] {
   const java = ['-Djava.net.preferIPv4Stack=true', '-Dzookeeper.jmx.log4j.disable=true'];
   return [
-    '-Xmx64m',
+    '-Xms32m',
+    '-Xmx256m',
     ...quickJava,
     ...java,
     '-cp',
