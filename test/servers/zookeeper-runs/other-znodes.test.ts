@@ -93,6 +93,6 @@ test('a member with another value stops the run with its files kept, and the adv
   expect([status.status, status.out.includes('--rebuild')], status.out).toEqual([5, false]);
   const rebuilt = await cli('apply', '--rebuild', follower, '--yes');
   expect(rebuilt.status, rebuilt.err).toBe(0);
-  expect(rebuilt.out).toContain('by the values and zxids');
+  expect(rebuilt.out.replaceAll(/\s+/g, ' ')).toContain('by the values and zxids');
   await expectEqualTrees();
 });
