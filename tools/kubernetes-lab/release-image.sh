@@ -6,7 +6,7 @@ shift
 # Only this cluster gets it. The others would import it at each start.
 work=$(mktemp -d "$KUBE_WORK/release.XXXXXX")
 trap 'rm -rf "$work"' EXIT
-cp -al "$KUBE_WORK/rootfs" "$work/rootfs"
+cp -a "$KUBE_WORK/rootfs" "$work/rootfs"
 rm "$work"/rootfs/opt/zookeeper/lib/*
 cp -L "$@" "$work/rootfs/opt/zookeeper/lib/"
 cat >"$work/rootfs/opt/zookeeper/log4j.properties" <<'END'
