@@ -35,11 +35,18 @@ const cli = (command: string, ...args: readonly string[]) =>
 /** Restarts a follower. While it is stopped, `edit` gets the transactions of its log. */
 async function restartWith(
   edit: (transactions: readonly Buffer[]) => readonly Buffer[],
+  largeFolders = 0,
 ): Promise<readonly [follower: string, CommandEnd]> {
   place = await testLab(members, [], '3.5.10', 1000);
   await withConnection({ ...reachOf(members[0] ?? ''), signal: never }, async (connection) => {
     for (let index = 0; index < 50; index += 1)
       await createNode(connection, `/app-${index}`, Buffer.from('right value'), 'persistent');
+    const create = (path: string) => createNode(connection, path, Buffer.from('right value'), 'persistent');
+    for (let folder = 0; folder < largeFolders; folder += 1) {
+      await create(`/folder-${folder}`);
+      await Promise.all(Array.from({ length: 500 }, (_, index) => create(`/folder-${folder}/${index}-leaf`)));
+      await create(`/folder-${folder}/0-leaf/deepest`);
+    }
   });
   load = await startLoad({ addresses: addresses() });
   const platform = zookeeperPlatform(place.lab.cluster, localTransport());
@@ -72,12 +79,22 @@ test('a member that lacks ten znodes gets the data again in the same run', async
   await expectEqualTrees();
 });
 
-test('a member with another value stops the run with its files kept, and the advice leads to equal data', async () => {
-  const [follower, end] = await restartWith((all) =>
-    all.map((one) =>
-      one.includes('/app-7') ? Buffer.from(one.toString('latin1').replace('right', 'other'), 'latin1') : one,
-    ),
+const withOtherValue = (path: string) => (all: readonly Buffer[]) =>
+  all.map((one) =>
+    one.includes(path) ? Buffer.from(one.toString('latin1').replace('right', 'other'), 'latin1') : one,
   );
+
+test('a difference that only the last check reaches ends the run with the status 7', async () => {
+  const [follower, end] = await restartWith(withOtherValue('/folder-11/0-leaf/deepest'), 12);
+  expect(end.status, end.err).toBe(7);
+  expect(end.err).toContain(`data-differ on ${follower}`);
+  expect(end.out).not.toContain('No write lost');
+  await load.stop();
+  expect((await cli('status', '--deep')).status).toBe(5);
+});
+
+test('a member with another value stops the run with its files kept, and the advice leads to equal data', async () => {
+  const [follower, end] = await restartWith(withOtherValue('/app-7'));
   expect(end.status, end.err).toBe(4);
   expect(end.err).toMatch(/Stopped \(diverged\)[^]*\/app-7/);
   expect(end.err + end.out).not.toMatch(/--rebuild|No write lost|other value/);

@@ -1,0 +1,32 @@
+// test/fixtures/full-stop is `apply --replace` on real servers of ZooKeeper 3.4.10.
+// test/fixtures/mixed-releases is the plan of `--replace` among members of 3.4.8 and 3.4.14, as the planner has made it without servers.
+// Never edit them: every later release must read them, and no earlier one may misread them.
+
+import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import * as z from 'zod';
+import { acceptedBy, checkout, jsonOf, publishedSchema, scratchFolder, succession } from './samples.js';
+
+test.each([
+  ['full-stop', { stages: [{ fullStopFor: '3.4.10' }] }],
+  ['mixed-releases', { zookeeper: '3.4.8', otherReleases: ['3.4.14'] }],
+])('the stored plan %s verifies, and the schemas of 0.5.0 refuse it', async (name, content) => {
+  const file = join(checkout, 'test/fixtures', name, 'plan.json');
+  const plan = jsonOf(readFileSync(file, 'utf8'));
+  expect(publishedSchema('plan').parse(plan)).toMatchObject({ schema: 'succession.plan/11', ...content });
+  expect((await succession(scratchFolder(), 'verify', file)).status).toBe(0);
+  expect(acceptedBy('7922184a', 'plan', plan)).toBe(false);
+});
+
+test('the stored run with a full stop opens with its last check, and the schemas of 0.5.0 refuse it', async () => {
+  const folder = join(checkout, 'test/fixtures/full-stop');
+  const records = readFileSync(join(folder, 'journal.jsonl'), 'utf8').trimEnd().split('\n').map(jsonOf);
+  for (const record of records) publishedSchema('journal-record').parse(record);
+  const home = scratchFolder();
+  cpSync(folder, join(home, 'runs', z.object({ run: z.string() }).parse(records[0]).run), {
+    recursive: true,
+  });
+  expect((await succession(home, 'show', '-o', 'markdown')).out).toContain('No write lost');
+  expect(acceptedBy('7922184a', 'journal-record', records[0])).toBe(false);
+});
