@@ -68,7 +68,7 @@ describe.skipIf(lacking !== null)(`all pods stop once${lacking === null ? '' : `
     const zk = await install(`size-${from}`, { replicas: from });
     const [leader, faults] = [await zk.leader(pods(from)), await zk.load(3)];
     if (!pods(to).includes(leader)) {
-      expect(expectStatus(await zk.run('plan', '--replicas', `${to}`), 5)).toContain(`--restart ${leader}`);
+      expect(expectStatus(await zk.run('plan', '--replicas', `${to}`), 3)).toContain(`--restart ${leader}`);
       expectStatus(await zk.run(...(await apply(zk, '--restart', leader))), 0);
     }
     const args = await apply(zk, '--replicas', `${to}`);
