@@ -38,10 +38,10 @@ export interface Ensemble {
 /** Resolves when all members serve. End it with `lab down`, also after an error. */
 export async function startEnsemble(program: Program, cell: Cell, seed: number): Promise<Ensemble> {
   const names = hostNames(cell.size + 2);
-  const members = ['--current', names.slice(0, cell.size).join(',')];
+  const current = ['--current', names.slice(0, cell.size).join(',')];
   const spares = names.slice(cell.size).flatMap((name) => ['--spare', name]);
   const options = ['--zookeeper', cell.release, '--tick', String(timing.tickMs), '--output', 'json'];
-  const up = await run(program, 'lab', 'up', ...members, ...spares, ...options);
+  const up = await run(program, 'lab', 'up', ...current, ...spares, ...options);
   if (up.status !== 0) throw new Error(`lab up ended with ${up.status}: ${up.err}`);
   const { directory, clusterFile, cluster } = labSchema.parse(JSON.parse(up.out)).lab;
   const ensemble = { directory, clusterFile, hosts: cluster.hosts };

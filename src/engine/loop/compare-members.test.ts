@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { examined } from '../../../test/support/examination.js';
 import { host } from '../../../test/support/run-model/model-plans.js';
 import { type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
-import { planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import type { Change } from '../../model/change.js';
 import type { ExamRequest } from '../contract/examination.js';
 import { type MemberChecks, memberFinding, type MemberFinding } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
@@ -22,9 +23,9 @@ async function restarts(
   zookeeper: string,
   findingsOf: (trial: Trial, asked: ExamRequest) => readonly MemberFinding[] = () => [],
   dataCompared: MemberChecks['dataCompared'] = 'znodes',
+  change: Change = { kind: 'restart', members: [], work: {} },
 ) {
   const current = members.map((address, index) => ({ id: index + 1, address }));
-  const change = { kind: 'restart', members: [], work: {} } as const;
   const trial = await trials.of(
     planFrom({ ...zookeeperRequest, zookeeper, current, leader: host(3), change }),
   );
@@ -134,4 +135,20 @@ test('after a lost write, the files of all members are kept before anything else
   expect(events.slice(1, 4)).toEqual(members.map((member) => `keep ${member}`));
   expect((await trial.state()).keptAfterLoss).toEqual([host(1), host(2)]);
   expect(end.failure.next[0]).toMatch(/^first copy .* on 10\.0\.0\.3 .*no space$/);
+});
+
+test('if the only two members that serve differ, no command gives up both', async () => {
+  const { trial } = await restarts(
+    '3.4.10',
+    ({ cluster }, asked) => (cluster.actions.length > 1 ? asked.members.map(withOwnWrite) : []),
+    'znodes',
+    edits({ replace: [{ old: host(1), new: host(25) }] }),
+  );
+  const end = await trial.start();
+  const { message, commands = [] } = end.kind === 'stopped' ? end.failure : expect.fail(end.kind);
+  expect(message).toContain('differ from each other');
+  expect(commands.flatMap(({ command }) => /--down.*/.exec(command) ?? [])).toEqual([
+    `--down ${host(2)}`,
+    `--down ${host(3)}`,
+  ]);
 });

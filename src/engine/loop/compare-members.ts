@@ -59,7 +59,7 @@ export async function compareMembers(
   const failure: Failure = {
     code: 'diverged',
     responsible: 'cluster',
-    message: `the data of ${formatList(about)} differ from those of the other members`,
+    message: `the data of ${formatList(about)} differ from ${about.length < members.length ? 'those of the other members' : 'each other'}`,
     servers: serverReports(services),
     seen: differing.map(({ host, seen }) => `${host}: ${seen}`),
     expected: 'the same data on all members',

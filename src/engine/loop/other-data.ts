@@ -1,6 +1,6 @@
 // The commands after a gate has found members with other data, which the run may not rebuild by itself.
 
-import { type Address, sameEnsemble } from '../../model/ensemble.js';
+import { type Address, quorumOf, sameEnsemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
 import type { Stage } from '../../planner/plan.js';
 import { workOn } from '../../planner/work/stage-work.js';
@@ -25,18 +25,22 @@ export function waysToSameData(
     return mayRebuild
       ? rebuildAfter({ kind: 'abandon', run }, hosts, clusterFile)
       : [offer({ kind: 'abandon', run }, 'to repair the data, first end this run')];
-  const names = formatList(hosts);
-  const lost = hosts.map((address) => ({ address, condition: 'down' }) as const);
-  const without = (kind: RunDirection, purpose: string): OfferedCommand =>
-    offer({ kind, run, lost }, purpose);
-  return [
+  const without = (kind: RunDirection, wrong: readonly Address[], purpose: string): OfferedCommand =>
+    offer({ kind, run, lost: wrong.map((address) => ({ address, condition: 'down' })) }, purpose);
+  const rollbackWithout = (wrong: readonly Address[]): OfferedCommand =>
     without(
       'rollback',
-      `if the data of ${names} are wrong, stop ZooKeeper there. Writes pause if the others are no quorum. Then roll back without ${names}`,
-    ),
+      wrong,
+      `if the data of ${formatList(wrong)} are wrong, stop ZooKeeper there. Writes pause if the others are no quorum. Then roll back without ${formatList(wrong)}`,
+    );
+  // No majority has decided, and no quorum would remain without all of them.
+  if (hosts.length >= quorumOf(stage.from.length)) return hosts.map((host) => rollbackWithout([host]));
+  const names = formatList(hosts);
+  return [
+    rollbackWithout(hosts),
     ...(isRollback(state)
       ? []
-      : [without('resume', `or, after that stop, finish the stage without ${names}`)]),
+      : [without('resume', hosts, `or, after that stop, finish the stage without ${names}`)]),
     ...(mayRebuild
       ? [
           offer(
