@@ -5,13 +5,14 @@
 /**
  * - `full-stop`: a process that has outlived its leader must not serve again. So all servers stop when a leader ends.
  * - `hold`: a server that has missed an election must not start before a leader serves.
+ * - `read-logs`: after an election, a follower with a hole in its log must get the data again.
  * - `full-stop-for-list`: the server list of running servers must not change.
  * - `restart-for-address`: a server must restart to find a peer whose name has a new address.
  * - `avoid`: no order of steps helps, and a near release lacks the fault.
  * - `advise`: no step provokes the loss, but a crash can.
  */
 export type HazardRemedy =
-  'full-stop' | 'hold' | 'full-stop-for-list' | 'restart-for-address' | 'avoid' | 'advise';
+  'full-stop' | 'hold' | 'read-logs' | 'full-stop-for-list' | 'restart-for-address' | 'avoid' | 'advise';
 
 export interface Hazard {
   /** The number of the issue ZOOKEEPER-… at Apache. */
@@ -55,7 +56,14 @@ const hazards: readonly Hazard[] = [
   {
     issue: 4712,
     releases: ['3.4.10-3.9.2'],
-    fault: 'can lose writes when a leader crashes',
+    fault: 'can leave writes out of a follower’s log when its leader ends',
+    remedy: 'read-logs',
+    losesWrites: true,
+  },
+  {
+    issue: 4785,
+    releases: ['3.4.10-3.9.2'],
+    fault: 'can lose writes when a server crashes while it joins a leader',
     remedy: 'advise',
     losesWrites: true,
   },

@@ -28,6 +28,8 @@ export interface Expectation {
   readonly unlistedObservers?: readonly Address[];
   /** Members that this run has started from an empty disk. They copy all data before they serve. */
   readonly startedEmpty?: readonly Address[];
+  /** Servers that earlier steps of an outage have started. No gate has waited for them, so they may be silent like `host`. */
+  readonly starting?: readonly Address[];
   /** Set if the step after this gate causes an election. */
   readonly elects?: true;
   /** Set if the stage has no further step. */

@@ -135,7 +135,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
   },
   diverged: {
     meaning:
-      'The data of a server differ from those of the others: its digest mismatches grow with each write, or its znodes have other values or zxids. If all followers count mismatches, the leader is probably the one that is wrong, and the failure names it.',
+      'The data of a server differ from those of the others: its digest mismatches grow with each write, its znodes have other values or zxids, or an election has left a hole in its log. If all followers count mismatches, the leader is probably the one that is wrong, and the failure names it.',
     cause:
       'It has writes that were never committed, or its disk is faulty. The stage can’t rebuild it: it leads, several servers differ, it can have the only copy of a write, or no order of the remaining steps is proved with a rebuild.',
     responsible: 'cluster',

@@ -176,9 +176,10 @@ function noUnexpectedServer(
  * exempt, because its server can still be starting. A member behind a broken tunnel is not known to be down,
  * so the gate only waits for it.
  */
-function noMemberDown(expectation: Expectation, services: Services): Condition {
-  const missing = expectation.serving.filter(
-    (address) => address !== expectation.host && !acceptsConnections(conditionByPort(services, address)),
+function noMemberDown({ serving, host, starting = [] }: Expectation, services: Services): Condition {
+  const missing = serving.filter(
+    (address) =>
+      ![host, ...starting].includes(address) && !acceptsConnections(conditionByPort(services, address)),
   );
   const down = missing.filter((address) => !hasNoPath(conditionByPort(services, address)));
   if (down.length > 0) return alarm('members-up', 'member-down', `no connection to ${down.join(', ')}`, down);

@@ -22,6 +22,7 @@ import {
   isRollback,
   observersBefore,
   type RunState,
+  startedWithoutLeader,
   stepInFlight,
 } from '../journal/run-state.js';
 import { canElectionStall } from '../observe/can-stall.js';
@@ -151,6 +152,7 @@ export function waitForStage(
       stopped: expectation.stopped.filter((address) => ![...crashing, ...unasked].includes(address)),
       ...seeds,
       startedEmpty,
+      starting: startedWithoutLeader(state),
       ...(wait.elects === true ? { elects: true } : {}),
       ...(wait.endsStage === true ? { endsStage: true } : {}),
       unlistedObservers: [...unlistedObservers, ...followingSeeds(stageState), ...idle],

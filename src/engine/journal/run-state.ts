@@ -294,6 +294,14 @@ export function endsInOutage({ stages }: RunState): boolean {
   );
 }
 
+/** The hosts whose servers the run has started since its last gate with a leader. */
+export function startedWithoutLeader({ stages }: RunState): readonly Address[] {
+  const steps = stages.flatMap((stage) => stage.steps);
+  return steps
+    .slice(steps.findLastIndex(({ done }) => done !== null && done.gate.leader !== null) + 1)
+    .flatMap(({ step }) => (leavesServerDown(step.kind) ? [] : step.host));
+}
+
 /** Whether the gate before the first step of `stage` has passed. */
 export function hasBegun(state: RunState, stage: Stage): boolean {
   return begunStage(state, stage) !== undefined;

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { examined } from '../../../test/support/examination.js';
 import { host } from '../../../test/support/run-model/model-plans.js';
-import { type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
+import { done, expectEnd, type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
 import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
 import type { Change } from '../../model/change.js';
 import type { ExamRequest } from '../contract/examination.js';
@@ -52,10 +52,10 @@ async function restarts(
 
 const firstHostOf = ({ cluster }: Trial): string | undefined => cluster.actions[0]?.address;
 
-test('each restart is followed by a comparison, and the run ends with the deep check', async () => {
+test('each restart is followed by a comparison, the election by a reading of the logs, and the run ends with the deep check', async () => {
   const { trial, events } = await restarts('3.4.14');
   expect(await trial.start()).toEqual({ kind: 'finished' });
-  expect(events).toEqual(['step', 'quick', 'step', 'quick', 'step', 'quick', 'deep']);
+  expect(events).toEqual(['step', 'quick', 'step', 'quick', 'step', 'quick', 'deep', 'deep']);
   expect((await trial.state()).verdict).toEqual({ failures: [], dataCompared: 'znodes', defects: [] });
 });
 
@@ -98,10 +98,51 @@ test('a restarted member that only lacks writes starts again from an empty disk'
   expect((await trial.state()).reseeds).toEqual([{ stage: 1, host: firstHostOf(trial) }]);
 });
 
+const hole = (address: string) =>
+  memberFinding('damaged-data', address, '0x100000007 is missing', { repair: 'rebuild', commands: [] });
+const leaderOnly: Change = { kind: 'restart', members: [host(3)], work: {} };
+const holeOn =
+  (role: 'leader' | 'follower') =>
+  ({ cluster, records }: Trial, { depth }: ExamRequest): readonly MemberFinding[] => {
+    const isOpen =
+      depth === 'deep' && cluster.actions.length > 0 && records.every(({ kind }) => kind !== 'reseed');
+    const hosts = [host(1), host(2)].filter(
+      (one) => (one === cluster.servers.leader) === (role === 'leader'),
+    );
+    return isOpen ? hosts.map(hole) : [];
+  };
+
+test.each([
+  ['3.8.0', leaderOnly],
+  ['3.8.6', { ...leaderOnly, members: [] }],
+])(
+  'on %s, a follower whose log has a hole after the election gets the data again',
+  async (release, change) => {
+    const { trial } = await restarts(release, holeOn('follower'), 'digests', change);
+    expect(await trial.start()).toEqual({ kind: 'finished' });
+    expect(done(trial).slice(-2)).toEqual([`stop ${host(1)}`, `install ${host(1)}`]);
+    expect((await trial.state()).verdict?.defects).toEqual([]);
+    expectEnd(trial);
+  },
+);
+
+test('a new leader with a hole in its log stops the run, which offers its rebuild', async () => {
+  const { trial } = await restarts('3.8.0', holeOn('leader'), 'digests', leaderOnly);
+  const end = await trial.start();
+  expect(end).toMatchObject({ kind: 'stopped', failure: { code: 'diverged' } });
+  expect(JSON.stringify(end)).toContain(`--rebuild ${host(2)}`);
+});
+
+test('a release without that fault gets only the last reading of the logs', async () => {
+  const { trial, events } = await restarts('3.9.4', () => [], 'digests', leaderOnly);
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  expect(events.filter((event) => event === 'deep')).toHaveLength(1);
+});
+
 test.each([
   ['other data', withOwnWrite(host(1)), true, [`keep ${host(1)}`]],
   ['a lack of writes', lacking(host(1)), true, []],
-  ['a hole in a log', memberFinding('damaged-data', host(1), 'a gap', 'rebuild it'), false, []],
+  ['a damaged file', memberFinding('damaged-data', host(1), 'a gap', 'rebuild it'), false, []],
 ])('%s that only the last check finds', async (_, finding, fails, copies) => {
   const { trial, events } = await restarts('3.4.14', ({ cluster }, { depth }) =>
     depth === 'deep' && cluster.actions.length > 0 ? [finding] : [],
@@ -110,7 +151,7 @@ test.each([
   const state = await trial.state();
   expect(isFailing(state)).toBe(fails);
   expect(state.verdict?.defects).toMatchObject([{ code: finding.code, host: host(1) }]);
-  expect(events.slice(events.indexOf('deep') + 1)).toEqual(copies);
+  expect(events.slice(events.lastIndexOf('deep') + 1)).toEqual(copies);
 });
 
 test.each([

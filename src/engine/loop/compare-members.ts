@@ -18,9 +18,11 @@ import type { Memory } from './memory.js';
 export interface DifferingMembers {
   readonly about: readonly Address[];
   readonly failure: Failure;
+  /** Whether an election of this run explains the difference, and not a start. */
+  readonly hasOutlivedLeader?: true;
 }
 
-type GateView = Pick<Extract<GateResult, { readonly kind: 'passed' }>, 'services' | 'evidence'>;
+export type GateView = Pick<Extract<GateResult, { readonly kind: 'passed' }>, 'services' | 'evidence'>;
 
 /** Null: no difference was found. Without a leader it compares nothing, so it never prolongs an outage. Read-only. */
 export async function compareMembers(
@@ -82,7 +84,7 @@ function needsComparison(
 }
 
 /** The plan will empty its disk, or the checks before the stage have accepted its other data. */
-function isKnownToDiffer(run: Run, stage: Stage, { servers }: StageState, host: Address): boolean {
+export function isKnownToDiffer(run: Run, stage: Stage, { servers }: StageState, host: Address): boolean {
   const state = run.log.state();
   const isUntouched = stepsTakenIn(state, stage).every(
     ({ step }) => step.host !== host || step.kind === 'seed',

@@ -26,6 +26,8 @@ export interface Memory {
   compared: { readonly stage: number; readonly epoch: number | null; readonly starts: number } | null;
   /** Whether that comparison had digests. A server with `digest.enabled=false` also reports a count of wrong ones. */
   hasDigests: boolean;
+  /** The last epoch in which the logs of the members had no hole: see `log-holes.ts`. */
+  wholeLogsIn: number | null;
   /** When this process began its last step, by `elapsedMs`. */
   stepBegunMs: number | null;
   /** The unread members for which the next step waits, and since when by `elapsedMs`. */
@@ -49,6 +51,7 @@ export function emptyMemory(): Memory {
     digests: new Map(),
     compared: null,
     hasDigests: false,
+    wholeLogsIn: null,
     stepBegunMs: null,
     unread: null,
     provedFaults: null,

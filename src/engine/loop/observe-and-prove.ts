@@ -26,7 +26,8 @@ import type { StateReading } from '../observe/stage-reading.js';
 import { type ProvedRest, statesAfter } from '../run/prove-rest.js';
 import type { Run } from '../run/run.js';
 import { isQuietTimeDue } from '../tasks/quiet-time.js';
-import { compareMembers } from './compare-members.js';
+import { compareMembers, type DifferingMembers } from './compare-members.js';
+import { findLogHoles } from './log-holes.js';
 import type { Memory } from './memory.js';
 import { recordDeviations, recordProgress } from './record-progress.js';
 import { waysToSameData } from './other-data.js';
@@ -124,7 +125,8 @@ async function compareAndProve(
   gate: PassedGate,
 ): Promise<Round> {
   const { stageState } = reading;
-  const differing = await compareMembers(run, loop, stageState, gate);
+  const differing =
+    (await compareMembers(run, loop, stageState, gate)) ?? (await findLogHoles(run, loop, stageState, gate));
   if (run.signal.aborted) return { kind: 'aborted' };
   if (differing !== null)
     return explainOtherData(run, loop.stage, stageState, { ...differing, leader: gate.evidence.leader });
@@ -281,11 +283,12 @@ async function explainOtherData(
   run: Run,
   stage: Stage,
   stageState: StageState,
-  { failure, about, leader }: Pick<FailedGate, 'failure' | 'about' | 'leader'>,
+  found: DifferingMembers & Pick<FailedGate, 'leader'>,
 ): Promise<Round> {
+  const { failure, about, leader } = found;
   const mayRebuild = failure.withOwnWrites === undefined;
   const advised = { ...failure, commands: waysToSameData(run.log.state(), stage, about, mayRebuild) };
-  const host = mayRebuild ? reseedable(run.log.state(), stage, stageState, about, leader) : null;
+  const host = mayRebuild ? reseedable(run.log.state(), stage, stageState, found) : null;
   if (host === null) return { kind: 'unsafe', failure: advised };
   const rest = await prove(run, stage, asReseeded({ ...stageState, leader }, host));
   return { kind: 'data-differ', host, failure: advised, rest };

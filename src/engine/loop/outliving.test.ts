@@ -106,6 +106,16 @@ describe.each(['restart', 'replace', 'replace of the leader', 'growth'])('a %s',
   );
 });
 
+test('a full stop waits for the first server that it has started, which can load its data for minutes', async () => {
+  const { trial } = await watchedRun(planOf('replace'));
+  const { servers, trouble } = trial.cluster;
+  trouble.afterAction = ({ kind, address }) => {
+    if (kind === 'switch-list' && address === host(2)) servers.hang(address, 40_000);
+  };
+  expect(await trial.start()).toEqual({ kind: 'finished' });
+  expectEnd(trial);
+});
+
 test('a pause that is requested in the outage comes when the ensemble serves again', async () => {
   const { trial } = await watchedRun(planOf('replace'));
   const { servers } = trial.cluster;

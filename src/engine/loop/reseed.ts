@@ -1,4 +1,4 @@
-// If the data of one server differ after its restart, that server starts again from an empty disk, before any other step.
+// If the data of one server differ after its restart or an election, that server starts again from an empty disk, before any other step.
 //
 // After a loss of quorum under load, a server of 3.8.0 can keep transactions that were never committed (measured in 2 of 8
 // long runs). It serves wrong data, and spreads them if it becomes the leader.
@@ -7,20 +7,25 @@ import type { Address } from '../../model/ensemble.js';
 import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
+import { rollingWorkOf } from '../../planner/work/stage-work.js';
+import type { DifferingMembers } from './compare-members.js';
 import { reseedsOf, type RunState, stepsTakenIn } from '../journal/run-state.js';
 import type { ProvedRest } from '../run/prove-rest.js';
 
 /**
  * The host that the run may wipe by itself, if there is one. It is the only host whose data differ, it does not lead, this
- * stage has started its server, and the stage has not wiped it before. In every other case a person must find out which
- * data are right.
+ * stage has started its server or ended its leader, and the stage has not wiped it before. In every other case a person must find
+ * out which data are right.
  */
 export function reseedable(
   state: RunState,
   stage: Stage,
   stageState: StageState,
-  differing: readonly Address[],
-  leader: Address | null,
+  {
+    about: differing,
+    leader,
+    hasOutlivedLeader,
+  }: Omit<DifferingMembers, 'failure'> & { readonly leader: Address | null },
 ): Address | null {
   const [host] = differing;
   if (host === undefined || differing.length > 1 || host === leader || leader === null) return null;
@@ -32,7 +37,9 @@ export function reseedable(
   const wasStarted = steps.some(
     ({ step }) => step.host === host && step.kind !== 'stop' && step.kind !== 'fence',
   );
-  return wasStarted && !isAnotherOpen && !reseeds.includes(host) ? host : null;
+  // The start from an empty disk would count as the restart that the host awaits, but would not do its work.
+  const isSpared = hasOutlivedLeader === true && rollingWorkOf(stage)?.servers.includes(host) !== true;
+  return (wasStarted || isSpared) && !isAnotherOpen && !reseeds.includes(host) ? host : null;
 }
 
 /** The state in which the data of `host` are known to differ. The schedule then stops `host` before any other step. */

@@ -120,7 +120,7 @@ test.each<[string, string[], string | null, string | null, string?, boolean?]>([
   ];
   const ofRun = { stages: [{ number: 2, steps: taken }], ...(wiped && differs(wiped)) };
   const [stage, state, stageState] = inSecondStage({}, ofRun, { servers });
-  expect(reseedable(state, stage, stageState, differing, leader)).toBe(expected);
+  expect(reseedable(state, stage, stageState, { about: differing, leader })).toBe(expected);
 });
 
 test('a disk is compared with the members of the present stage, and those with other data are never freed', () => {

@@ -4,13 +4,12 @@
 // earlier names only one release. A server without a leader reports none, so the journal's gates count too.
 
 import type { Address } from '../../model/ensemble.js';
-import { leavesServerDown } from '../../model/stage.js';
 import type { Stage } from '../../planner/plan.js';
 import { predict } from '../../planner/predict/predict.js';
 import { plannedReleases, releaseRules } from '../../planner/stage-releases.js';
 import type { StageState } from '../../planner/stage-state.js';
 import { workOf } from '../../planner/work/stage-work.js';
-import type { RunState } from '../journal/run-state.js';
+import { type RunState, startedWithoutLeader } from '../journal/run-state.js';
 import type { Services } from './cluster-snapshot.js';
 
 /** The releases of the plan, and those that servers have reported during the run or in `services`. */
@@ -44,12 +43,4 @@ export function withUnwrittenLeader(stageState: StageState, unwritten: readonly 
     ...stageState,
     servers: servers.map((server) => (server.address === leader ? { ...server, holds: 'from' } : server)),
   };
-}
-
-/** The hosts whose servers the run has started since its last gate with a leader. */
-function startedWithoutLeader({ stages }: RunState): readonly Address[] {
-  const steps = stages.flatMap((stage) => stage.steps);
-  return steps
-    .slice(steps.findLastIndex(({ done }) => done !== null && done.gate.leader !== null) + 1)
-    .flatMap(({ step }) => (leavesServerDown(step.kind) ? [] : step.host));
 }
