@@ -194,6 +194,7 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
     evidence: 'Which servers serve, and which list each one holds.',
     remedy: [
       'Start missing members that still have their data, and resume; or `succession rollback`.',
+      'If the message names a release, `succession resume` stops and starts all servers once.',
       emptyQuorumWarning,
     ],
   },

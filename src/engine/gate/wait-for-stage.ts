@@ -142,7 +142,10 @@ export function waitForStage(
     );
     const isLate = leader !== null && areAllUp && waitedMs >= joinGraceMs(ports.settings);
     const present = { ...stageState, leader, ...(isLate ? { serving: servingOf(services) } : {}) };
-    const needsReturn = leader === null && waitedMs >= (wait.leaderlessMs ?? Infinity);
+    // While another voter does not answer, the election that a held leader waits for may never come.
+    const isHopeless = wait.leaderlessMs !== undefined && !isRollback(state) && !areAllUp;
+    const returnAfterMs = isHopeless ? joinGraceMs(ports.settings) / 2 : wait.leaderlessMs;
+    const needsReturn = leader === null && waitedMs >= (returnAfterMs ?? Infinity);
     const serving = needsReturn ? [] : predict(present).serving.filter((address) => !isGivenUp(address));
     const expectation = expectationOf(stageState, serving, inFlight, others);
     // A member in a crash loop opens its port at each start.

@@ -1,9 +1,24 @@
+import type { Address } from '../../model/ensemble.js';
 import { needsRemedy } from '../../model/releases.js';
-import type { RunState } from '../journal/run-state.js';
+import { isRollback, type RunState, stepInFlight } from '../journal/run-state.js';
 import type { Services } from './cluster-snapshot.js';
 import { releasesMet } from './release-rules.js';
 
 /** Whether the run has met a release on which a late vote can lose writes: see loop/stalled-election.ts. */
 export function canElectionStall(state: RunState, services: Services = new Map()): boolean {
   return needsRemedy(releasesMet(state, services), 'hold');
+}
+
+/** The host of an open step that ends a leader there. If its server is stopped, the run holds it, and it is not at fault. */
+export function heldLeader(state: RunState): Address | null {
+  const open = stepInFlight(state);
+  if (open === undefined || isRollback(state) || !canElectionStall(state)) return null;
+  const { kind, host } = open.step;
+  const before = state.stages.flatMap(({ gate, steps }) => [
+    gate,
+    ...steps.flatMap(({ done }) => done?.gate ?? []),
+  ]);
+  return ['restart', 'update'].includes(kind) && open.result !== 'failed' && before.at(-1)?.leader === host
+    ? host
+    : null;
 }

@@ -168,9 +168,10 @@ function proofSentence(plan: Plan): string {
   const unavoidable = hazardIn(releases, 'avoid');
   if (unavoidable?.losesWrites === true) return `Proved for ${faults}, but ${hazardWords(unavoidable)}.`;
   const afterCrash = hazardIn(releases, 'advise');
+  const assumed = /^\d+\.\d+$/.test(plan.zookeeper) ? ` That assumes the newest ${plan.zookeeper}.` : '';
   return afterCrash === undefined
-    ? `Proved for ${faults}, at any moment: no acknowledged write is lost.`
-    : `Proved for ${faults}: no step provokes a known loss of writes. A crash still can, by a bug of ZooKeeper ${afterCrash.release}.`;
+    ? `Proved for ${faults}, at any moment: no acknowledged write is lost.${assumed}`
+    : `Proved for ${faults}: no step provokes a known loss of writes. A crash still can, by a bug of ZooKeeper ${afterCrash.release}.${assumed}`;
 }
 
 /** What the steps do to the service, the worst first. */

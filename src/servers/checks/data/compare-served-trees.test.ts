@@ -133,6 +133,7 @@ test('the given znodes are compared beyond the limit of the walk', async () => {
     differences: [],
     compared: 2,
     denied: 0,
+    long: 0,
     isCutShort: true,
   });
   expect((await compareServedTrees(trees, ['/a/y'], small)).differences).toMatchObject([{ path: '/a/y' }]);
@@ -146,6 +147,16 @@ test('a znode that an ACL hides on one member is not compared, and /zookeeper ne
     differences: [],
     compared: 1,
     denied: 1,
+    long: 0,
     isCutShort: false,
   });
+});
+
+test('a value that is too long to be read is counted', async () => {
+  const trees = served([historyOf(['create /a']), historyOf(['create /a'])]);
+  const read: typeof trees.read = async (member, path) => {
+    const znode = await trees.read(member, path);
+    return path === '/a' && typeof znode === 'object' ? { ...znode, checksum: null } : znode;
+  };
+  expect(await compareServedTrees({ ...trees, read }, [], whole)).toMatchObject({ compared: 2, long: 1 });
 });

@@ -32,6 +32,8 @@ export interface TreeComparison {
   readonly compared: number;
   /** The znodes whose values and children an ACL hides. Most releases still show their zxids. */
   readonly denied: number;
+  /** Those of `compared` whose values are too long to be read. */
+  readonly long: number;
   /** Whether the walk has left out znodes that it may read. */
   readonly isCutShort: boolean;
 }
@@ -50,7 +52,7 @@ export async function compareServedTrees(
   limits: WalkLimits,
 ): Promise<TreeComparison> {
   const differences: ZnodeDifference[] = [];
-  const counts = { compared: 0, denied: 0 };
+  const counts = { compared: 0, denied: 0, long: 0 };
   /** How many children the member with the most has. */
   const compare = async (paths: readonly string[]): Promise<ReadonlyMap<string, number>> => {
     const readings = await readOnAll(trees, paths);
@@ -58,6 +60,7 @@ export async function compareServedTrees(
       const answers = [...all.values()].filter((one) => one !== 'absent');
       if (answers.some((one) => one === 'denied' || one.isDenied)) counts.denied += 1;
       else if (answers.length > 0) counts.compared += 1;
+      if (answers.some((one) => one !== 'denied' && !one.isDenied && one.checksum === null)) counts.long += 1;
     }
     const suspects = [...readings].filter(([, all]) => seemsToDiffer(all));
     differences.push(...(await confirmed(trees, new Map(suspects))));

@@ -141,9 +141,13 @@ function findingsOn(
   return [memberFinding('data-differ', address, seen, remedy)];
 }
 
-function leftOut({ denied, isCutShort }: TreeComparison, unread: readonly Address[]): readonly string[] {
+function leftOut(
+  { denied, long, isCutShort }: TreeComparison,
+  unread: readonly Address[],
+): readonly string[] {
   return [
     ...(denied === 0 ? [] : [`${countWords(denied, 'znode')} that an ACL hides, and all below`]),
+    ...(long === 0 ? [] : [`the bytes of ${countWords(long, 'long value')}`]),
     ...(isCutShort ? ['the rest of a large tree'] : []),
     ...(isCutShort && unread.length > 0
       ? [`the last writes of former leaders in the logs of ${formatList(unread)}, which were not read`]
