@@ -299,7 +299,7 @@ export function startedWithoutLeader({ stages }: RunState): readonly Address[] {
   const steps = stages.flatMap((stage) => stage.steps);
   return steps
     .slice(steps.findLastIndex(({ done }) => done !== null && done.gate.leader !== null) + 1)
-    .flatMap(({ step }) => (leavesServerDown(step.kind) ? [] : step.host));
+    .flatMap(({ step }) => (leavesServerDown(step.kind) || step.kind === 'seed' ? [] : step.host));
 }
 
 /** Whether the gate before the first step of `stage` has passed. */

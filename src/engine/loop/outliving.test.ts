@@ -110,7 +110,9 @@ test('a full stop waits for the first server that it has started, which can load
   const { trial } = await watchedRun(planOf('replace'));
   const { servers, trouble } = trial.cluster;
   trouble.afterAction = ({ kind, address }) => {
-    if (kind === 'switch-list' && address === host(2)) servers.hang(address, 40_000);
+    if (kind !== 'switch-list' || address !== host(2)) return;
+    servers.hang(address, 40_000);
+    servers.later(40_000, () => servers.wake(address));
   };
   expect(await trial.start()).toEqual({ kind: 'finished' });
   expectEnd(trial);
