@@ -1,12 +1,12 @@
 // What the checks of `status` have found at the end of a run.
 
 import * as z from 'zod';
-import { dataComparisonSchema, remainingDefectSchema } from './member-check-schemas.js';
+import { comparedDataSchema, remainingDefectSchema } from './member-check-schemas.js';
 
 export const finalVerdictSchema = z.object({
   /** Why `status` says "Failing", a clause each. Empty: it does not. */
   failures: z.array(z.string()).readonly(),
-  ...dataComparisonSchema.shape,
+  ...comparedDataSchema.shape,
   /** The members whose transaction logs were not read for holes. Absent: none. */
   unreadLogs: z.array(z.string()).readonly().optional(),
   /** Other data, and what would keep a member from its next start or election. */

@@ -26,7 +26,7 @@ export const memberFindingSchema = z.object({
   log: z.array(z.string()).readonly(),
 });
 
-export const dataComparisonSchema = z.object({
+export const comparedDataSchema = z.object({
   /** What was compared between the members. `znodes`: their values and zxids. Equal counts of nodes do not prove equal data. */
   dataCompared: z.enum(['digests', 'znodes', 'node-counts', 'nothing']),
   /** For `znodes`: how many were compared, and what was left out, a clause each. */
@@ -39,7 +39,7 @@ export const dataComparisonSchema = z.object({
 export const memberChecksSchema = z.object({
   /** Whether the checks have also read the newest snapshot and the transaction logs of each member. */
   isDeep: z.boolean(),
-  ...dataComparisonSchema.shape,
+  ...comparedDataSchema.shape,
   /** The worst first. */
   findings: z.array(memberFindingSchema).readonly(),
   /** What could not be compared between a running server and its files. Absent: nothing. */
