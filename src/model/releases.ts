@@ -145,6 +145,11 @@ export function nextUsableRelease(release: string): string {
   return next !== release && needsRemedy([next], 'avoid') ? nextUsableRelease(next) : next;
 }
 
+/** Such as `3.9`, which counts as its newest release. */
+export function isSeries(release: string): boolean {
+  return /^\d+\.\d+$/.test(release);
+}
+
 function hazardsIn(releases: readonly string[]): readonly FoundHazard[] {
   return hazards.flatMap((hazard) => {
     const release = releases.find((one) => hazard.releases.some((range) => isInRange(one, range)));

@@ -62,10 +62,9 @@ export async function withNextCommands(
   const snapshot = await takeSnapshot(platform, addresses, signal, goneIn(state.plan, stage));
   // A run without that member would not watch it, and give its id away.
   if (undoneStep(state, stage, snapshot) !== null) return failure;
-  const held = leadersOf(snapshot.services).length === 0 ? heldLeader(state) : null;
   const suspects = addresses
     .filter((address) => !named.some((member) => member.address === address))
-    .filter((address) => address !== held)
+    .filter((address) => address !== heldLeader(state) || leadersOf(snapshot.services).length > 0)
     .flatMap((address) => lossOf(state, stage, snapshot, address));
   // A member that runs can be waiting for the vote of one that does not. If it is broken too, the next stop names it.
   const stopped = suspects.filter(

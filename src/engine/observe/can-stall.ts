@@ -12,7 +12,7 @@ export function canElectionStall(state: RunState, services: Services = new Map()
 /** The host of an open step that ends a leader there. If its server is stopped, the run holds it, and it is not at fault. */
 export function heldLeader(state: RunState): Address | null {
   const open = stepInFlight(state);
-  if (open === undefined || isRollback(state) || !canElectionStall(state)) return null;
+  if (open === null || isRollback(state) || !canElectionStall(state)) return null;
   const { kind, host } = open.step;
   const before = state.stages.flatMap(({ gate, steps }) => [
     gate,

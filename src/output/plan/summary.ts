@@ -24,7 +24,7 @@ import { newConfigurationOf } from '../../planner/work/stage-work.js';
 import { shortcutSentences } from './shortcut-wording.js';
 import { sizeNote } from './size-wording.js';
 import { shortTimeSentences } from './move-wording.js';
-import { hazardIn, hazardWords } from '../../model/releases.js';
+import { hazardIn, hazardWords, isSeries } from '../../model/releases.js';
 import { hazardOfFullStops, releasesInPlan } from '../../planner/stage-releases.js';
 import { handoverRules } from '../../planner/client-impact.js';
 
@@ -168,7 +168,7 @@ function proofSentence(plan: Plan): string {
   const unavoidable = hazardIn(releases, 'avoid');
   if (unavoidable?.losesWrites === true) return `Proved for ${faults}, but ${hazardWords(unavoidable)}.`;
   const afterCrash = hazardIn(releases, 'advise');
-  const assumed = /^\d+\.\d+$/.test(plan.zookeeper) ? ` That assumes the newest ${plan.zookeeper}.` : '';
+  const assumed = isSeries(plan.zookeeper) ? ` That assumes the newest ${plan.zookeeper}.` : '';
   return afterCrash === undefined
     ? `Proved for ${faults}, at any moment: no acknowledged write is lost.${assumed}`
     : `Proved for ${faults}: no step provokes a known loss of writes. A crash still can, by a bug of ZooKeeper ${afterCrash.release}.${assumed}`;
