@@ -11,8 +11,9 @@ import { reportSchema } from '../../../src/output/report/report.js';
 import { run } from '../../support/commands/command.js';
 import { testLab } from '../../support/zookeeper/lab.js';
 
-const members = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
-const spares = ['10.0.0.4', '10.0.0.5'];
+// The ids of this lab follow the sorted addresses, so each new host takes the place of the old one.
+const members = ['10.0.0.10', '10.0.0.20', '10.0.0.30'];
+const spares = ['10.0.0.15', '10.0.0.25'];
 
 test.each(['3.4.8', '3.4.10'])(
   'after the first new host among members of %s, each further job has a plan',
@@ -25,9 +26,9 @@ test.each(['3.4.8', '3.4.10'])(
       await copyFile(join(directory, 'versions/3.4.14'), join(hostDirectory(directory, spare), 'classpath'));
 
     for (const job of [
-      ['--replace', '10.0.0.1=10.0.0.4'],
-      ['--rebuild', '10.0.0.2'],
-      ['--replace', '10.0.0.2=10.0.0.5'],
+      ['--replace', '10.0.0.10=10.0.0.15'],
+      ['--rebuild', '10.0.0.20'],
+      ['--replace', '10.0.0.20=10.0.0.25'],
       ['--restart'],
     ]) {
       const end = await run(
