@@ -47,7 +47,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence:
       'From 3.6: the count of digest mismatches grows with each transaction. Digests cover paths, data and versions, but not ACLs. Without digests: the values and zxids of znodes, with an example. Plain `status` compares only their number, which misses most differences.',
     remedy: [
-      `${capital(keepFilesAdvice('each member that differs'))}. A run that finds such a write has done that.`,
+      `${capital(keepFilesAdvice('each member that differs'))}. A run that finds such a write does that, or says why it could not.`,
       'Run `succession status --deep`. It offers a rebuild only for a member that has shown no write of its own.',
       'Otherwise read the znodes that it names on each member, and decide which data are right. If two members have created a znode at different zxids, the later one was usually acknowledged.',
       'If the data of the others are right, run `succession apply --rebuild HOST`, which keeps the files of that host. If those of HOST are right, run `succession recover --from-disk HOST`, or on DC/OS read `succession help lost-quorum-on-dcos`.',

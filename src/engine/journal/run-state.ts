@@ -246,6 +246,11 @@ export function areWritesVerified({ verifiedWrites }: RunState): boolean {
   return verifiedWrites !== null && verifiedWrites.members.every((member) => member.lost === 0);
 }
 
+/** What each gate that has passed has observed, the oldest first. */
+export function gatesOf({ stages }: RunState): readonly GateEvidence[] {
+  return stages.flatMap(({ gate, steps }) => [gate, ...steps.flatMap(({ done }) => done?.gate ?? [])]);
+}
+
 /** Whether `status` has said "Failing" at the end of the run. */
 export function isFailing({ verdict }: { readonly verdict?: FinalVerdict | undefined }): boolean {
   return verdict !== undefined && verdict.failures.length > 0;

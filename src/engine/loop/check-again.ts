@@ -7,7 +7,6 @@ import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import { goneIn } from '../../planner/stage-state.js';
 import { newSettingsOf, rollingWorkOf, stepVerb } from '../../planner/work/stage-work.js';
 import { rebuildAfter } from '../contract/advise.js';
-import type { Condition } from '../contract/expectation.js';
 import type { Failure } from '../contract/failure.js';
 import { notReady } from '../contract/host-problem.js';
 import { type MemberFinding, needsRebuild } from '../contract/member-checks.js';
@@ -21,6 +20,7 @@ import { type Run, interruptionOf } from '../run/run.js';
 import { recordBeforeRestart } from './confirm-restarts.js';
 import type { Memory } from './memory.js';
 import type { ProvedRound, StageLoop } from './observe-and-prove.js';
+import { awaitNextReading, awaitUnread } from './unread-members.js';
 
 /** `withOtherData`: members that the stage will wipe, remove or restore, and whose data or answers it can't rely on. */
 export type MembersChecked =
@@ -86,15 +86,6 @@ function takePreflightCheck({ log, elapsedMs }: Run, memory: Memory): boolean {
   return isRecentCheck(check, elapsedMs()) && check.withOtherData.length === 0;
 }
 
-const readAgainAfterMs = 2000;
-
-/** False: the time of a gate has passed since a member was first found unread. */
-async function awaitNextReading(run: Run, sinceMs: number): Promise<boolean> {
-  if (run.elapsedMs() - sinceMs >= run.settings.gateLimitMs) return false;
-  await run.sleep(readAgainAfterMs, run.signal);
-  return true;
-}
-
 /**
  * Why the run must not take this step: the member that it stops could not start again, or a voter would not survive its
  * election. Null if it can. `read-again`: that is not known yet, and a new round must begin. It journals the
@@ -128,9 +119,7 @@ export async function defectBeforeStep(
     await recordBeforeRestart(run, stage, new Map(restarted));
     return null;
   }
-  const sinceMs = memory.unread?.sinceMs ?? run.elapsedMs();
-  memory.unread = { members: defects.flatMap(({ host }) => host ?? []), sinceMs };
-  if (found.length === 0 && (await awaitNextReading(run, sinceMs))) return 'read-again';
+  if (found.length === 0 && (await awaitUnread(run, memory, defects))) return 'read-again';
   const expected = `members that are ready for ${stepVerb(step.kind, stage)} ${step.host}`;
   return { ...notReady(defects.map(defectFault), expected), ...afterDefects(state, defects) };
 }
@@ -145,29 +134,6 @@ function reliedOnUntilLeader(
   const later = steps.slice(1, last + 1).flatMap((step) => reliedOnBy(stage, step, servingNow).restarts);
   const { restarts, votes } = reliedOnBy(stage, steps[0], servingNow);
   return { restarts: [...restarts, ...later], votes };
-}
-
-/** The same run, whose gates do not report that all checks pass while the next step waits for an unread member. */
-export function showingUnread(run: Run, { unread }: Memory): Run {
-  if (unread === null) return run;
-  const { members: about, sinceMs } = unread;
-  const waiting: Condition = {
-    code: 'members-read',
-    label: 'members were read',
-    state: 'wait',
-    seen: `no answer of ${formatList(about)}`,
-    failureCode: null,
-    about,
-  };
-  return {
-    ...run,
-    onProgress: (progress) =>
-      run.onProgress({
-        ...progress,
-        conditions: [...progress.conditions, waiting],
-        waitedMs: run.elapsedMs() - sinceMs,
-      }),
-  };
 }
 
 /** `apply --rebuild` is refused while this run holds the lock. */

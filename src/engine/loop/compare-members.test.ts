@@ -9,6 +9,7 @@ import type { Change } from '../../model/change.js';
 import type { ExamRequest } from '../contract/examination.js';
 import { type MemberChecks, memberFinding, type MemberFinding } from '../contract/member-checks.js';
 import type { Platform } from '../contract/platform.js';
+import { unreadVerdict } from '../contract/verdict.js';
 import { isFailing } from '../journal/run-state.js';
 
 const trials = trialsFolder();
@@ -133,6 +134,30 @@ test('a new leader with a hole in its log stops the run, which offers its rebuil
   expect(JSON.stringify(end)).toContain(`--rebuild ${host(2)}`);
 });
 
+test.each([
+  [2, 'finished'],
+  [Infinity, 'stopped'],
+])(
+  'a log that is not read in %d attempts after the election counts for no whole one',
+  async (count, kind) => {
+    const { trial } = await restarts('3.8.0', holeOn('follower'), 'digests', leaderOnly);
+    const { platform } = trial.cluster;
+    const examine = platform.examine.bind(platform);
+    let attempts = 0;
+    platform.examine = async (asked, signal) => {
+      const isLost = asked.depth === 'deep' && trial.cluster.actions.length > 0 && (attempts += 1) <= count;
+      if (!isLost) return examine(asked, signal);
+      const all = examined(asked);
+      const data = new Map(all.verdicts.data).set(host(1), unreadVerdict('no answer'));
+      return { ...all, verdicts: { ...all.verdicts, data } };
+    };
+    const end = await trial.start();
+    expect(end.kind).toBe(kind);
+    if (end.kind === 'stopped') expect(JSON.stringify(end.failure)).toContain('it was not read');
+    else expect(done(trial).slice(-2)).toEqual([`stop ${host(1)}`, `install ${host(1)}`]);
+  },
+);
+
 test('a release without that fault gets only the last reading of the logs', async () => {
   const { trial, events } = await restarts('3.9.4', () => [], 'digests', leaderOnly);
   expect(await trial.start()).toEqual({ kind: 'finished' });
@@ -152,6 +177,16 @@ test.each([
   expect(isFailing(state)).toBe(fails);
   expect(state.verdict?.defects).toMatchObject([{ code: finding.code, host: host(1) }]);
   expect(events.slice(events.lastIndexOf('deep') + 1)).toEqual(copies);
+});
+
+test('the last check says if it could not keep the files of a member with other data', async () => {
+  const { trial } = await restarts('3.4.14', ({ cluster }, { depth }) =>
+    depth === 'deep' && cluster.actions.length > 0 ? [withOwnWrite(host(3))] : [],
+  );
+  await trial.start();
+  expect((await trial.state()).verdict?.defects).toMatchObject([
+    { remedy: 'the run could not keep its files: no space. Keep it' },
+  ]);
 });
 
 test.each([

@@ -55,6 +55,10 @@ export function decide(situation: Situation): Decision {
     case 'copy-outdated':
     case 'down-member-changed':
       return { kind: 'observe-again' };
+    case 'read-again':
+      return interruption === 'none'
+        ? { kind: 'observe-again' }
+        : { kind: 'end', end: pausedBy(interruption) };
     case 'dependent-stuck':
       return { kind: 'restart-dependent', host: round.host };
     case 'data-differ':

@@ -9,33 +9,63 @@ import { serverReports } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
 import type { Stage } from '../../planner/plan.js';
 import type { StageState } from '../../planner/stage-state.js';
-import { needsRebuild } from '../contract/member-checks.js';
+import type { Failure } from '../contract/failure.js';
+import { notReady } from '../contract/host-problem.js';
+import { type MemberFinding, needsRebuild } from '../contract/member-checks.js';
+import { unreadFinding, whyUnread } from '../contract/verdict.js';
+import { isRollback } from '../journal/run-state.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
+import { defectFault } from '../observe/member-problems.js';
 import { releasesMet } from '../observe/release-rules.js';
 import type { Run } from '../run/run.js';
 import { type DifferingMembers, type GateView, isKnownToDiffer } from './compare-members.js';
 import type { Memory } from './memory.js';
+import { awaitUnread } from './unread-members.js';
 
-/** Null: no hole was found. Of several followers it names one, because one disk is empty at a time. Read-only. */
-export async function findLogHoles(
+export type LogReading =
+  | { readonly kind: 'no-hole' }
+  /** A member has not answered, and a new round must begin. */
+  | { readonly kind: 'read-again' }
+  /** It has not answered for the time of a gate. */
+  | { readonly kind: 'unsafe'; readonly failure: Failure }
+  /** Of several followers it names one, because one disk is empty at a time. */
+  | { readonly kind: 'holes'; readonly members: DifferingMembers };
+
+/** A rollback does not wait for a log. The last check names those that can never be read. Read-only. */
+export async function readLogs(
   run: Run,
   { stage, memory }: { readonly stage: Stage; readonly memory: Memory },
   stageState: StageState,
   gate: GateView,
-): Promise<DifferingMembers | null> {
-  if (!areLogsDue(run, memory, stageState, gate)) return null;
+): Promise<LogReading> {
+  if (!areLogsDue(run, memory, stageState, gate)) return { kind: 'no-hole' };
   const { services, evidence } = gate;
   const members = servingOf(services).filter(
     (host) => idOf(stage.ensemble, host) !== undefined && !isKnownToDiffer(run, stage, stageState, host),
   );
-  const { clusterFile } = run.log.state();
-  const { checks } = await run.platform.examine({ depth: 'deep', members, clusterFile }, run.signal);
+  const state = run.log.state();
+  const { checks, verdicts } = await run.platform.examine(
+    { depth: 'deep', members, clusterFile: state.clusterFile },
+    run.signal,
+  );
   const holes = checks.findings.filter((one) => one.code === 'damaged-data' && needsRebuild(one));
-  const hosts = [...new Set(holes.flatMap(({ host }) => host ?? []))];
-  if (hosts.length === 0) {
+  if (holes.length > 0) return { kind: 'holes', members: membersWith(holes, gate) };
+  const unread = members.flatMap((member) => {
+    const reason = whyUnread(verdicts, ['data'], member);
+    return reason === null ? [] : [unreadFinding(member, reason)];
+  });
+  if (unread.length === 0) {
     memory.wholeLogsIn = evidence.epoch;
-    return null;
+    memory.unread = null;
   }
+  if (unread.length === 0 || isRollback(state)) return { kind: 'no-hole' };
+  if (await awaitUnread(run, memory, unread)) return { kind: 'read-again' };
+  const failure = notReady(unread.map(defectFault), 'logs that can be read after the election');
+  return { kind: 'unsafe', failure };
+}
+
+function membersWith(holes: readonly MemberFinding[], { services, evidence }: GateView): DifferingMembers {
+  const hosts = [...new Set(holes.flatMap(({ host }) => host ?? []))];
   const about = hosts.includes(evidence.leader ?? '') ? hosts : hosts.slice(0, 1);
   return {
     about,

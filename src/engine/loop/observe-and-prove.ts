@@ -24,10 +24,10 @@ import { withReleaseRules, withUnwrittenLeader } from '../observe/release-rules.
 import { isCopyOutdated } from '../observe/seed-state.js';
 import type { StateReading } from '../observe/stage-reading.js';
 import { type ProvedRest, statesAfter } from '../run/prove-rest.js';
-import type { Run } from '../run/run.js';
+import { interruptionOf, type Run } from '../run/run.js';
 import { isQuietTimeDue } from '../tasks/quiet-time.js';
 import { compareMembers, type DifferingMembers } from './compare-members.js';
-import { findLogHoles } from './log-holes.js';
+import { readLogs } from './log-holes.js';
 import type { Memory } from './memory.js';
 import { recordDeviations, recordProgress } from './record-progress.js';
 import { waysToSameData } from './other-data.js';
@@ -61,6 +61,8 @@ export type Round =
   | { readonly kind: 'copy-outdated' }
   /** A member that counted as down has begun to serve during the gate, or has failed again. */
   | { readonly kind: 'down-member-changed' }
+  /** The logs of a member were not read after an election: see `log-holes.ts`. */
+  | { readonly kind: 'read-again' }
   /** See `stuck-leader.ts`. */
   | { readonly kind: 'dependent-stuck'; readonly host: Address }
   /** Only the data of `host` differ. `rest` is the proof of the stage with `host` starting from an empty disk. */
@@ -125,12 +127,15 @@ async function compareAndProve(
   gate: PassedGate,
 ): Promise<Round> {
   const { stageState } = reading;
-  const differing =
-    (await compareMembers(run, loop, stageState, gate)) ?? (await findLogHoles(run, loop, stageState, gate));
+  const explain = (members: DifferingMembers): Promise<Round> =>
+    explainOtherData(run, loop.stage, stageState, { ...members, leader: gate.evidence.leader });
+  const differing = await compareMembers(run, loop, stageState, gate);
   if (run.signal.aborted) return { kind: 'aborted' };
-  if (differing !== null)
-    return explainOtherData(run, loop.stage, stageState, { ...differing, leader: gate.evidence.leader });
-  return proveAfterGate(run, loop, reading, gate);
+  if (differing !== null) return explain(differing);
+  const logs = await readLogs(run, loop, stageState, gate);
+  if (interruptionOf(run) === 'abort') return { kind: 'aborted' };
+  if (logs.kind === 'holes') return explain(logs.members);
+  return logs.kind === 'no-hole' ? proveAfterGate(run, loop, reading, gate) : logs;
 }
 
 /** What the proof of the remaining steps covers. */

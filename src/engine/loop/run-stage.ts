@@ -11,7 +11,7 @@ import { fenceTrialLeftMs } from '../observe/undone-steps.js';
 import { type Run, interruptionOf, type RunEnd } from '../run/run.js';
 import { awaitStepApproval, stopped, type WaitEnd } from '../tasks/wait-for-approval.js';
 import { waitQuietTime } from '../tasks/quiet-time.js';
-import { defectBeforeStep, showingUnread } from './check-again.js';
+import { defectBeforeStep } from './check-again.js';
 import { confirmRestarts, recordStoppedMember } from './confirm-restarts.js';
 import { decide, type Decision } from './decide.js';
 import { idleSteps, observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
@@ -19,6 +19,7 @@ import { restartStuckLeader } from './stuck-leader.js';
 import { takeStep } from './take-step.js';
 import { servingOf } from '../observe/cluster-snapshot.js';
 import { onlyStartsCopy } from './overlap.js';
+import { showingUnread } from './unread-members.js';
 
 const goOn: WaitEnd = { kind: 'continue' };
 const fencePollMs = 3000;

@@ -1,6 +1,6 @@
 import type { Address } from '../../model/ensemble.js';
 import { needsRemedy } from '../../model/releases.js';
-import { isRollback, type RunState, stepInFlight } from '../journal/run-state.js';
+import { gatesOf, isRollback, type RunState, stepInFlight } from '../journal/run-state.js';
 import type { Services } from './cluster-snapshot.js';
 import { releasesMet } from './release-rules.js';
 
@@ -14,10 +14,7 @@ export function heldLeader(state: RunState): Address | null {
   const open = stepInFlight(state);
   if (open === null || isRollback(state) || !canElectionStall(state)) return null;
   const { kind, host } = open.step;
-  const before = state.stages.flatMap(({ gate, steps }) => [
-    gate,
-    ...steps.flatMap(({ done }) => done?.gate ?? []),
-  ]);
+  const before = gatesOf(state);
   return ['restart', 'update'].includes(kind) && open.result !== 'failed' && before.at(-1)?.leader === host
     ? host
     : null;

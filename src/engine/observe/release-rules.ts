@@ -9,14 +9,13 @@ import { predict } from '../../planner/predict/predict.js';
 import { plannedReleases, releaseRules } from '../../planner/stage-releases.js';
 import type { StageState } from '../../planner/stage-state.js';
 import { workOf } from '../../planner/work/stage-work.js';
-import { type RunState, startedWithoutLeader } from '../journal/run-state.js';
+import { gatesOf, type RunState, startedWithoutLeader } from '../journal/run-state.js';
 import type { Services } from './cluster-snapshot.js';
 
 /** The releases of the plan, and those that servers have reported during the run or in `services`. */
-export function releasesMet({ plan, stages }: RunState, services: Services): readonly string[] {
-  const gates = stages.flatMap(({ gate, steps }) => [gate, ...steps.flatMap(({ done }) => done?.gate ?? [])]);
-  const reports = [...gates.flatMap(({ servers }) => servers), ...services.values()];
-  return [...new Set([...plannedReleases(plan), ...reports.flatMap(({ version }) => version ?? [])])];
+export function releasesMet(state: RunState, services: Services): readonly string[] {
+  const reports = [...gatesOf(state).flatMap(({ servers }) => servers), ...services.values()];
+  return [...new Set([...plannedReleases(state.plan), ...reports.flatMap(({ version }) => version ?? [])])];
 }
 
 export function withReleaseRules(

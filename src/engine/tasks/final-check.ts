@@ -1,6 +1,7 @@
 // After the last election of a run: the deep check of the members, and the verdict that `status` would give.
 
 import { type Address, addressesIn } from '../../model/ensemble.js';
+import { capital } from '../../model/wording.js';
 import { notRebuiltYet } from '../../planner/stage-state.js';
 import type { FinalVerdict } from '../contract/final-verdict.js';
 import { mayHaveOnlyCopy, weakensMember } from '../contract/member-checks.js';
@@ -10,7 +11,7 @@ import { failuresOf, healthIn } from '../observe/cluster-failures.js';
 import { takeSnapshot } from '../observe/cluster-snapshot.js';
 import { conflictRecheckMs, ensembleConflicts } from '../observe/ensemble-conflicts.js';
 import type { Run } from '../run/run.js';
-import { keepFilesOf } from './keep-after-loss.js';
+import { keepFilesOf, notKeptWords } from './keep-after-loss.js';
 
 /** Changes nothing, except that it keeps the files of a member that can have the only copy of a write. Null after an abort. */
 export async function finalVerdict(run: Run): Promise<FinalVerdict | null> {
@@ -24,7 +25,7 @@ export async function finalVerdict(run: Run): Promise<FinalVerdict | null> {
   if (signal.aborted) return null;
   const { findings, dataCompared, znodes } = checks;
   const withOwnData = findings.filter(mayHaveOnlyCopy).flatMap(({ host }) => host ?? []);
-  await keepFilesOf(run, withOwnData);
+  const notKept = await keepFilesOf(run, withOwnData);
   const unreadLogs = members.filter((member) =>
     ['unread', 'unavailable'].includes(verdictIn(verdicts, 'data', member).kind),
   );
@@ -33,9 +34,15 @@ export async function finalVerdict(run: Run): Promise<FinalVerdict | null> {
     dataCompared,
     ...(znodes && { znodes }),
     ...(unreadLogs.length > 0 && { unreadLogs }),
-    defects: findings
-      .filter(weakensMember)
-      .map(({ code, host, seen, remedy }) => ({ code, host: host ?? 'the ensemble', seen, remedy })),
+    defects: findings.filter(weakensMember).map(({ code, host, seen, remedy }) => {
+      const reason = host === null ? undefined : notKept.get(host);
+      return {
+        code,
+        host: host ?? 'the ensemble',
+        seen,
+        remedy: reason === undefined ? remedy : `${notKeptWords(reason)}. ${capital(remedy)}`,
+      };
+    }),
   };
 }
 

@@ -3,7 +3,7 @@
 
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import { keepFilesAdvice } from '../../model/data-advice.js';
-import { formatList } from '../../model/wording.js';
+import { capital, formatList } from '../../model/wording.js';
 import { notRebuiltYet } from '../../planner/stage-state.js';
 import type { Failure } from '../contract/failure.js';
 import { currentStage, type RunState } from '../journal/run-state.js';
@@ -13,7 +13,14 @@ import type { Run, RunEnd } from '../run/run.js';
 export async function withKeptFiles(run: Run, end: RunEnd): Promise<RunEnd> {
   if (end.kind !== 'stopped') return end;
   const { failure } = end;
-  const first = await keepFilesOf(run, mayHaveWrites(run.log.state(), failure));
+  const hosts = mayHaveWrites(run.log.state(), failure);
+  const notKept = await keepFilesOf(run, hosts);
+  const kept = hosts.filter((host) => run.log.state().keptAfterLoss?.includes(host));
+  const hint = `keep the copies that the run has made of the files of ${formatList(kept)}: they can have the only copy of an acknowledged write. The report says where they are`;
+  const first = [
+    ...[...notKept].map(([host, reason]) => `${keepFilesAdvice(host)}. ${capital(notKeptWords(reason))}`),
+    ...(kept.length === 0 ? [] : [hint]),
+  ];
   return first.length === 0 ? end : { ...end, failure: { ...failure, next: [...first, ...failure.next] } };
 }
 
@@ -26,18 +33,22 @@ function mayHaveWrites(state: RunState, { code, withOwnWrites = [] }: Failure): 
   return addressesIn(stage?.from ?? [], stage?.ensemble ?? plan.to).filter((host) => !gone.includes(host));
 }
 
-/** Copies the files of each host once in a run. Returns instructions for the operator. */
+export function notKeptWords(reason: string): string {
+  return `the run could not keep its files: ${reason}`;
+}
+
+/** Copies the files of each host once in a run. Returns the reason of each copy that has failed. */
 export async function keepFilesOf(
   { platform, log, signal }: Run,
   hosts: readonly Address[],
-): Promise<readonly string[]> {
+): Promise<ReadonlyMap<Address, string>> {
   const { keptAfterLoss = [] } = log.state();
   const answers = await Promise.all(
     [...new Set(hosts)]
       .filter((host) => !keptAfterLoss.includes(host))
       .map(async (host) => ({ host, ...(await platform.keepFiles(host, signal)) })),
   );
-  const notKept: string[] = [];
+  const notKept = new Map<Address, string>();
   for (const answer of answers) {
     if (answer.kind === 'kept')
       await log.append({
@@ -46,10 +57,7 @@ export async function keepFilesOf(
         kept: answer.kept,
         afterLoss: true,
       });
-    if (answer.kind === 'not-kept')
-      notKept.push(`${keepFilesAdvice(answer.host)}. The run could not keep them: ${answer.reason}`);
+    if (answer.kind === 'not-kept') notKept.set(answer.host, answer.reason);
   }
-  const kept = hosts.filter((host) => log.state().keptAfterLoss?.includes(host));
-  const hint = `keep the copies that the run has made of the files of ${formatList(kept)}: they can have the only copy of an acknowledged write. The report says where they are`;
-  return [...notKept, ...(kept.length === 0 ? [] : [hint])];
+  return notKept;
 }
