@@ -7,6 +7,7 @@ import { formatList } from '../../model/wording.js';
 import { handoverRules } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
+import { releasesInPlan } from '../../planner/stage-releases.js';
 import { timelineOf } from '../../planner/timeline/timeline.js';
 import type { Checklist, ChecklistItem, Note } from '../../platforms/contract/checklist.js';
 import {
@@ -20,6 +21,7 @@ import {
   spansOf,
 } from '../text/document.js';
 import { assumedLeaderSentences } from './assumed-leader.js';
+import { withKnownLoss } from './loss-wording.js';
 import { stageTable } from './stage-table.js';
 import { gapTime } from './time-wording.js';
 import { planTitle, proofWords, wipeSentences } from './wording.js';
@@ -31,10 +33,11 @@ export function checklistDocument(plan: Plan, { assumptions, items }: Checklist)
     ({ severity, rule }) => severity === 'warning' && !handoverRules.includes(rule),
   );
   const ordered = items.toSorted((a, b) => Number(a.isAppendix ?? false) - Number(b.isAppendix ?? false));
+  const proof = `Proof: ${proofWords(plan)}. It holds for this order, if each check passes in its turn.`;
   return {
     title: `By hand: ${planTitle(plan)}`,
     blocks: [
-      paragraph(`Proof: ${proofWords(plan)}. It holds for this order, if each check passes in its turn.`),
+      paragraph(withKnownLoss(proof, releasesInPlan(plan))),
       stageTable(plan),
       list([
         timeSentence(plan),

@@ -1,12 +1,12 @@
 // What can go wrong during a run, what the run does then, and what is left to people.
 
-import { firstReleaseWithoutLoss, hazardIn, hazardWords } from '../../model/releases.js';
 import { secondsWords } from '../../model/wording.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { releasesInPlan } from '../../planner/stage-releases.js';
 import type { FailureCode } from '../../engine/contract/failure.js';
 import { settingsFor, supervisedSettings } from '../../engine/contract/settings.js';
+import { lossSentence } from './loss-wording.js';
 import { stepsByTolerance } from './step-tolerance.js';
 import { namedSteps } from './step-wording.js';
 
@@ -16,13 +16,6 @@ export interface Risk {
   readonly people: string;
   /** The codes with which the run stops; empty where it continues by itself. */
   readonly codes: readonly FailureCode[];
-}
-
-function lossSentence(plan: Plan): string {
-  const unavoidable = hazardIn(releasesInPlan(plan), 'avoid');
-  return unavoidable?.losesWrites === true
-    ? `${hazardWords(unavoidable)}. No order of steps prevents that.`
-    : `No step provokes a known loss. Before ZooKeeper ${firstReleaseWithoutLoss}, a crash still can.`;
 }
 
 /** What can go wrong with this plan, the most likely first. */
@@ -85,7 +78,7 @@ export function risksOf(plan: Plan): readonly Risk[] {
     ...(usualTasks === null ? [] : [tasksRisk]),
     {
       what: 'An acknowledged write is lost',
-      tool: `${lossSentence(plan)} A client writes during the whole run, and the run looks up its writes on every member and compares the members’ data.`,
+      tool: `${lossSentence(releasesInPlan(plan))} A client writes during the whole run, and the run looks up its writes on every member and compares the members’ data.`,
       people: 'Keep every disk, also of removed members, until the report says that no write is lost.',
       codes: ['lost-writes'],
     },

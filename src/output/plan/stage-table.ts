@@ -53,7 +53,7 @@ function stageWords({ from, stages }: Plan, stage: Stage): string {
       work.how.kind === 'container' ? '; only the containers, so the pods keep their addresses' : '';
     if (isRequestedFullStop(stage)) return `${words}: all stop before the first one starts`;
     const isListed = versions === null || versions.from === versions.to;
-    return `${words}${isListed ? '' : `: ${formatList(servers)}`}${servers.length > 1 ? ', in this order' : ''}${inPods}`;
+    return `${words}${isListed ? '' : `: ${formatList(servers)}`}${servers.length > 1 && !stage.fullStop ? ', in this order' : ''}${inPods}`;
   }
   const later = stages.filter(({ number }) => number > stage.number);
   const returns = missingFrom(stage.ensemble, stage.from).flatMap((address) => {

@@ -5,6 +5,7 @@ import type { StageVerification, Verification } from '../../planner/verify/verif
 import { type Document, paragraph, section, span, table } from '../text/document.js';
 import { duration } from '../../model/duration.js';
 import { findingsSection } from './findings.js';
+import { withKnownLoss } from './loss-wording.js';
 import { eventList } from './plan-sections.js';
 import { faultWords } from './wording.js';
 
@@ -24,7 +25,7 @@ export function verificationDocument(
   return {
     title: [`Proof of ${plan}: `, span(verdictStyle[verdict], verdict)],
     blocks: [
-      paragraph(result(verification)),
+      paragraph(verdict === 'safe' ? withKnownLoss(result(verification), [zookeeper]) : result(verification)),
       paragraph(
         `${countWords(states, 'state')} explored in ${duration(tookMs)}, for ZooKeeper ${zookeeper}.`,
       ),
