@@ -33,7 +33,7 @@ import type { Services } from '../../../src/engine/observe/cluster-snapshot.js';
 import { Crash, type ModelCluster, modelCluster } from './model-platform.js';
 import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
 import { evenServers } from './even-servers.js';
-import { broken, forbidden } from './naive-rules.js';
+import { broken, rulesInTurn } from './naive-rules.js';
 import { proveRest } from '../../../src/engine/run/prove-rest.js';
 import type { Action } from '../../../src/engine/contract/action.js';
 import { actionWords } from '../../../src/lab/simulation/platform.js';
@@ -234,6 +234,7 @@ export function watched(
   known: () => RunState | null,
   breaches: string[],
 ): Platform {
+  const forbidden = rulesInTurn(servers);
   const note = (breach: string | null, action: string): void => {
     if (breach !== null) breaches.push(`${action}: ${breach}`);
   };
@@ -244,7 +245,7 @@ export function watched(
       const state = known();
       const number = state?.stages.at(-1)?.number;
       const stage = state?.plan.stages.find((one) => one.number === number);
-      note(stage === undefined ? 'no stage has begun' : forbidden(servers, action, stage), label);
+      note(stage === undefined ? 'no stage has begun' : forbidden(action, stage), label);
       try {
         return await platform.perform(action, signal);
       } finally {

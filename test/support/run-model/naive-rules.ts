@@ -7,7 +7,7 @@ import { isSeed, type SimulatedServer } from '../../../src/lab/simulation/server
 import type { SimulatedServers } from '../../../src/lab/simulation/servers.js';
 
 /** Why `action` cannot start now, or null. */
-export function forbidden(servers: SimulatedServers, action: Action, stage: Stage): string | null {
+function forbidden(servers: SimulatedServers, action: Action, stage: Stage): string | null {
   const { committed } = servers.service;
   if (committed !== null && stage.method === 'reconfigure')
     return forbiddenToRunning(servers, action, committed, stage);
@@ -32,14 +32,13 @@ export function forbidden(servers: SimulatedServers, action: Action, stage: Stag
     !isSeed(host.process) &&
     action.kind !== 'seed-beside';
   const isIdle = serving.length > 0 && !serving.includes(action.address);
-  // A rollback has no planned steps, and a stored plan can be older than the rule for these releases.
-  const mustNotOutlive = ['3.4.10', '3.4.11', '3.5.3'].includes(host.version ?? servers.version);
   // In a planned outage, members that stay stop together if their election would stall otherwise.
-  const mayAvoidStall =
+  const avoidsStall =
+    action.kind === 'stop' &&
+    serving.length === 0 &&
     stage.steps.some(({ failureTolerance }) => failureTolerance < 0) &&
     idOf(stage.ensemble, action.address) !== undefined;
-  const mayStopAll = stage.fullStop || (action.kind === 'stop' && (mustNotOutlive || mayAvoidStall));
-  if (!takesDown || isIdle || mayStopAll) return null;
+  if (!takesDown || isIdle || stage.fullStop || avoidsStall) return null;
   const missing = membersToServe(servers, stage).find(
     (address) =>
       address !== action.address &&
@@ -47,6 +46,28 @@ export function forbidden(servers: SimulatedServers, action: Action, stage: Stag
       (serving.length > 0 ? !serving.includes(address) : servers.server(address).process === null),
   );
   return missing === undefined ? null : `${missing} does not serve already`;
+}
+
+/**
+ * The same rules for the actions of one process, in their order. On three releases a run can take a full stop that its stage does
+ * not name: in a rollback, with another leader, or for an old plan. So there a `stop` may break a rule, if all stop before any starts.
+ */
+export function rulesInTurn(servers: SimulatedServers): (action: Action, stage: Stage) => string | null {
+  let mustEnd: readonly (readonly [SimulatedServer, SimulatedServer['process']])[] = [];
+  return (action, stage) => {
+    const breach = forbidden(servers, action, stage);
+    const release = servers.server(action.address).version ?? servers.version;
+    if (breach !== null && action.kind === 'stop' && ['3.4.10', '3.4.11', '3.5.3'].includes(release)) {
+      const voters = [...servers.servers.values()].filter(
+        (one) => one.process !== null && !isSeed(one.process),
+      );
+      mustEnd = voters.map((one) => [one, one.process]);
+      return null;
+    }
+    if (['stop', 'fence', 'discard-seed'].includes(action.kind)) return breach;
+    const left = mustEnd.find(([one, process]) => one.process === process && one.address !== action.address);
+    return left === undefined ? breach : `${left[0].address} was left out of a full stop`;
+  };
 }
 
 /** The same for an ensemble that manages its own list. */
