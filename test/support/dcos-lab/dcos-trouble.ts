@@ -86,11 +86,11 @@ END`;
 
 /**
  * As on DC/OS, whose name servers are services on each node: a host resolves no name from the end of its Exhibitor until its
- * services have started again.
+ * services have started again. Meanwhile its `resolv.conf` has the address of that service, by which a wipe knows that it must change the file.
  */
 export async function loseNamesWhileStopped(lab: DcosLab, hosts: readonly string[]): Promise<void> {
   const script = [
-    dropIn('dcos-exhibitor', 'ExecStopPost', '127.0.0.1'),
+    dropIn('dcos-exhibitor', 'ExecStopPost', '198.51.100.1'),
     dropIn('dcos-mesos-master', 'ExecStartPost', bootstrap),
     'systemctl daemon-reload',
   ].join('\n');
