@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { familyOf } from '../../model/family.js';
 import { invariant } from '../../model/invariant.js';
+import { knownLossIn } from '../../model/releases.js';
 import { formatList } from '../../model/wording.js';
 import { handoverRules } from '../../planner/client-impact.js';
 import type { Plan } from '../../planner/plan.js';
@@ -21,7 +22,6 @@ import {
   spansOf,
 } from '../text/document.js';
 import { assumedLeaderSentences } from './assumed-leader.js';
-import { withKnownLoss } from './loss-wording.js';
 import { stageTable } from './stage-table.js';
 import { gapTime } from './time-wording.js';
 import { planTitle, proofWords, wipeSentences } from './wording.js';
@@ -33,11 +33,11 @@ export function checklistDocument(plan: Plan, { assumptions, items }: Checklist)
     ({ severity, rule }) => severity === 'warning' && !handoverRules.includes(rule),
   );
   const ordered = items.toSorted((a, b) => Number(a.isAppendix ?? false) - Number(b.isAppendix ?? false));
-  const proof = `Proof: ${proofWords(plan)}. It holds for this order, if each check passes in its turn.`;
+  const crash = knownLossIn(releasesInPlan(plan)) === undefined ? '' : ' A crash can still lose writes.';
   return {
     title: `By hand: ${planTitle(plan)}`,
     blocks: [
-      paragraph(withKnownLoss(proof, releasesInPlan(plan))),
+      paragraph(`Proof: ${proofWords(plan)}, for this order and its checks.${crash}`),
       stageTable(plan),
       list([
         timeSentence(plan),
