@@ -147,6 +147,13 @@ export async function installRelease(
     /** Frees the processor for the next release. */
     remove: () => lab.admin(['helm', 'uninstall', 'zk', '-n', namespace]),
   };
+  // It resolves the names of its peers only at its start, and a name exists only with its pod.
+  if ('release' in values && values.release === '3.4.6')
+    for (const pod of all) {
+      const resolve = () => release.inPod(pod, 'for one in $SERVERS; do getent hosts "$one" || exit; done');
+      await expect.poll(resolve, soon).toContain('zk-2');
+      await release.inPod(pod, 'kill 1').catch(() => 'the container has ended first');
+    }
   await release.whenWhole(Object.keys(await release.uids()));
   const init = await run('init', '--statefulset', 'zk', '--namespace', namespace);
   expect(init.status, init.out + init.err).toBe(0);
