@@ -40,9 +40,10 @@ export type RecoverOutcome = RunOutcome | Planned | Declined | Failed;
  */
 export function recover(options: RecoverOptions, operator: Operator = {}): Promise<RecoverOutcome> {
   return operate(requestSchema, options, operator, async (context, fields): Promise<RecoverOutcome> => {
+    const beganAt = Date.now();
     const file = clusterFile(context, fields.cluster);
     const described = await readClusterInOutage(context, file);
-    const request = recoveryRequestOf(fields, described, file);
+    const request = recoveryRequestOf(fields, described, file, beganAt);
     const history = await localHistory(context.home, identityOf(described, file));
     const planned = await planRecovery(context, described, request, history);
     const annotated = { plan: planned.plan, notes: planned.notes, assumesHealth: false };
@@ -56,11 +57,16 @@ export function recover(options: RecoverOptions, operator: Operator = {}): Promi
 type Fields = z.output<typeof requestSchema>;
 
 /** Throws bad input if the options contradict each other. */
-function recoveryRequestOf(fields: Fields, described: LiveCluster, file: string): RecoveryRequest {
+function recoveryRequestOf(
+  fields: Fields,
+  described: LiveCluster,
+  file: string,
+  beganAt: number,
+): RecoveryRequest {
   const names = namesOf(described);
   return {
     ...lostHostsOf(fields, names),
-    source: sourceOf(fields, names),
+    source: sourceOf(fields, names, beganAt),
     takesOver: fields.takeOver,
     sessions: fields.sessions,
     isDryRun: fields.dryRun,

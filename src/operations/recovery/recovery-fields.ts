@@ -27,7 +27,7 @@ export const recoveryFields = {
   fromFolder: lineSchema.min(1).optional(),
   /** An archive on this machine, from `backup` or from `tar`, or a single snapshot. */
   fromFile: lineSchema.min(1).optional(),
-  /** A time such as `2026-12-27T14:05Z`, or a zxid such as `0x100000261`. Only the transactions before it count. */
+  /** A time such as `2026-12-27T14:05Z` or `5m`, or a zxid such as `0x100000261`. Only the transactions before it count. */
   before: lineSchema.optional(),
   /** The path of a znode. Only the transactions before the deletion of the missing znodes in its subtree count. */
   beforeDelete: lineSchema.optional(),
@@ -78,13 +78,14 @@ export function lostHostsOf(
   return { gone, replacements };
 }
 
-/** Throws bad input if the options name two sources. */
+/** `now`: the moment from which `5m` counts, in ms since 1970. Throws bad input if the options name two sources. */
 export function sourceOf(
   request: Pick<
     RecoveryFields,
     'before' | 'beforeDelete' | 'fromDisk' | 'fromBackup' | 'fromFolder' | 'fromFile'
   >,
   names: KnownNames = noNames,
+  now: number = Date.now(),
 ): WantedSource {
   const { fromDisk, fromBackup, fromFolder, fromFile } = request;
   const host = fromDisk === undefined ? null : oneAddress(fromDisk, kind, '--from-disk', names.servers);
@@ -98,7 +99,7 @@ export function sourceOf(
       '--from-file can’t read the standard input, because a resumed recovery needs the archive again.',
       '  Save it as a file.',
     );
-  const before = pastMomentOf(request.before, request.beforeDelete);
+  const before = pastMomentOf(request.before, request.beforeDelete, now);
   if (fromFile !== undefined) return { kind: 'file', path: resolve(fromFile), before };
   if (fromFolder !== undefined) return { kind: 'folder', path: resolve(fromFolder), before };
   if (fromBackup !== undefined) return { kind: 'backup', run: fromBackup, host, before };

@@ -7,7 +7,6 @@ import { isInSubtree } from '../../servers/storage/tree/read-znodes.js';
 import { lineSchema } from '../operate.js';
 import { namesOf } from '../planning/full-names.js';
 import { badInput } from '../problem.js';
-import { withLastDay } from './past-moment.js';
 import { recoveryFields, sourceOf } from './recovery-fields.js';
 
 const { fromDisk, fromBackup, fromFolder, fromFile, before, beforeDelete, allowDamagedSource } =
@@ -40,10 +39,7 @@ export function restoreRequestOf(
   const reserved = reservedZnodes(cluster.reach);
   const path = restoredPathOf(fields.path, reserved);
   const to = fields.to === undefined ? path : restoredPathOf(fields.to, reserved);
-  const named = sourceOf(
-    { ...fields, before: fields.before && withLastDay(fields.before, Date.now()) },
-    namesOf(cluster),
-  );
+  const named = sourceOf(fields, namesOf(cluster));
   // The present state of a member's disk has nothing to restore.
   const needsMoment = named.before === undefined && (named.kind === 'best-disk' || named.kind === 'disk');
   if (needsMoment && path === '/')

@@ -124,8 +124,23 @@ export const recoveryParsers: readonly Parser[] = [
   },
   {
     name: 'the moment of --before',
-    files: ['operations/recovery/past-moment'],
-    seeds: ['0x100000261', ' 0X3EB000000B5 ', '2026-12-27 14:05', '2026-12-27T14:05:30,123+01:00'],
+    files: [
+      'operations/recovery/past-moment',
+      'operations/recovery/typed-time',
+      'operations/recovery/time-zones',
+    ],
+    seeds: [
+      '0x100000261',
+      ' 0X3EB000000B5 ',
+      '2026-12-27 14:05',
+      '2026-12-27T14:05:30,123+01:00',
+      '[2026-12-27 14:05:30,123]',
+      '2026.12.27 14:05:30.123456 Europe/Berlin',
+      'Sun Dec 27 02:05:30 PM CET 2026',
+      '@1798380300',
+      '14:05 UTC',
+      '1h30m ago',
+    ],
     parse: (before) => {
       try {
         return sourceOf({ fromDisk: 'a', before });
