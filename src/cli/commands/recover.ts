@@ -59,7 +59,7 @@ export function recoverCommand(program: Program): Command {
     .option('--from-file <file>', 'use this archive of `succession backup` or tar, or this snapshot')
     .option(
       '--before <time|zxid>',
-      'use only the transactions before it; default time zone: that of this machine',
+      'use only the transactions before it, such as 5m or 14:05; default time zone: that of this machine',
     )
     .option(
       '--before-delete <znode>',
@@ -115,7 +115,12 @@ export function recoverCommand(program: Program): Command {
           (context.output !== 'json' && !context.quiet);
         if (isShown)
           terminal.err(`${documentText(documentOf(review, null), palette, terminal.size().columns)}\n`);
-        return promptForConsent(terminal, review, options, confirmedCommand(self, review.cluster));
+        return promptForConsent(
+          terminal,
+          review,
+          options,
+          confirmedCommand(self, review.cluster, review.plan),
+        );
       };
       const { cluster, gone, replace, takeOver, sessions, dryRun, notifyCommand, notifyUrl } = options;
       const {
@@ -136,7 +141,9 @@ export function recoverCommand(program: Program): Command {
       if ('run' in outcome) return program.end(await printOutcome(context, outcome));
       const name = outcome.plan.cluster ?? '';
       const next =
-        options.confirm === undefined ? { purpose: 'Run it', command: confirmedCommand(self, name) } : null;
+        options.confirm === undefined
+          ? { purpose: 'Run it', command: confirmedCommand(self, name, outcome.plan) }
+          : null;
       printResult(context, outcome.plan, viewsOf(documentOf(outcome, next)));
     });
   return withNotifyOptions(command);
@@ -145,5 +152,5 @@ export function recoverCommand(program: Program): Command {
 function documentOf({ plan, notes }: AnnotatedPlan, next: OfferedCommand | null): Document {
   const recovery = recoveryOf(plan);
   invariant(recovery !== null, '`recover` plans a recovery');
-  return recoveryDocument(plan, recovery, { notes, next });
+  return recoveryDocument(plan, recovery, { notes, next, now: Date.now() });
 }

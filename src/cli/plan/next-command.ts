@@ -7,6 +7,7 @@ import { formatList } from '../../model/wording.js';
 import { versionsOf } from '../../output/plan/wording.js';
 import type { Consent, Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
+import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { reboots, rollingWorkOf } from '../../planner/work/stage-work.js';
 import { assumedPlatformLines } from '../options/assumed-platform.js';
 import { programName } from '../options/program-name.js';
@@ -65,9 +66,15 @@ function rehearsal(plan: Plan, command: Command): OfferedCommand {
   };
 }
 
-/** The same command, with the operator's consent to outages and other risks. `cluster`: its name. */
-export function confirmedCommand(command: Command, cluster: string): string {
-  return commandLine(command.name(), command, ['--confirm', cluster]);
+/**
+ * The same command, with the operator's consent to outages and other risks. `cluster`: its name. With `plan`, `--before` names the
+ * time of that plan in UTC, because `5m` or `14:05` can mean another moment when the operator runs the command.
+ */
+export function confirmedCommand(command: Command, cluster: string, plan?: Plan): string {
+  const source = plan && (plan.restore ?? recoveryOf(plan))?.source;
+  const moment = source !== undefined && 'cut' in source ? source.cut?.moment : undefined;
+  const fixed = moment?.kind === 'time' ? { before: new Date(moment.at).toISOString() } : {};
+  return commandLine(command.name(), command, ['--confirm', cluster], fixed);
 }
 
 /** Options that the next command does not need. */
@@ -81,8 +88,13 @@ const ownOptions: readonly string[] = [
   'color',
 ];
 
-/** The command `name` with the options from the command line of `command`. */
-function commandLine(name: string, command: Command, more: readonly string[] = []): string {
+/** The command `name` with the options from the command line of `command`. `fixed`: other values for some of them. */
+function commandLine(
+  name: string,
+  command: Command,
+  more: readonly string[] = [],
+  fixed: Readonly<Partial<Record<string, string>>> = {},
+): string {
   // `apply` reads the platform and the members from the cluster file, and a rehearsal has no soak.
   const omitted = [
     ...ownOptions,
@@ -93,7 +105,12 @@ function commandLine(name: string, command: Command, more: readonly string[] = [
     level.options
       .filter((option) => level.getOptionValueSource(option.attributeName()) === 'cli')
       .filter((option) => !option.hidden && !omitted.includes(option.attributeName()))
-      .flatMap((option) => wordsOf(option.long ?? '', level.getOptionValue(option.attributeName()))),
+      .flatMap((option) =>
+        wordsOf(
+          option.long ?? '',
+          fixed[option.attributeName()] ?? level.getOptionValue(option.attributeName()),
+        ),
+      ),
   );
   const files = name === command.name() ? command.args : [];
   return typedCommand([programName(), name, ...files, ...given, ...more]);

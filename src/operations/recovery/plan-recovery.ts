@@ -4,6 +4,7 @@ import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
 import type { Plan } from '../../planner/plan.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { recoveryPlan } from '../../planner/recovery/recovery-plan.js';
+import { typedTimeLines } from '../../planner/recovery/recovery-wording.js';
 import type { LiveCluster, SurveyRecovery } from '../../platforms/contract/live-cluster.js';
 import type { LocalHistory, RecoveryRequest } from '../../servers/recovery/recovery-request.js';
 import { within } from '../cluster/cluster.js';
@@ -43,8 +44,13 @@ export async function planRecovery(
   const surveyRecovery = requireRecoverable(described);
 
   const survey = await within(surveyLimitMs, stop, (signal) => surveyRecovery(request, history, signal, say));
-  if (survey.kind === 'bad-input') throw badInput(...survey.lines);
-  if (survey.kind === 'refused') throw new ProblemError({ kind: 'not-ready', failure: survey.failure });
+  const time = typedTimeLines(request.source.before, Date.now());
+  if (survey.kind === 'bad-input') throw badInput(...survey.lines, ...time.map((line) => `  ${line}.`));
+  if (survey.kind === 'refused')
+    throw new ProblemError({
+      kind: 'not-ready',
+      failure: { ...survey.failure, seen: [...time, ...survey.failure.seen] },
+    });
   const { cluster, to, observers, recovery, notes } = survey;
   const { name, platform, idPolicy, zookeeperVersion: zookeeper, ensemble: from } = cluster;
   const about = { createdBy: `succession ${version}`, cluster: name, platform, idPolicy, zookeeper };

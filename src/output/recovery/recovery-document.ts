@@ -29,11 +29,15 @@ import { changesSection } from './changes-section.js';
 import { recoveredMastersSection } from './masters-section.js';
 import { typedCommand } from '../../model/shell-word.js';
 
-/** `notes`: facts about the hosts. `next`: the command that starts the recovery. */
+/** `notes`: facts about the hosts. `next`: the command that starts the recovery. `now`: in ms since 1970. */
 export function recoveryDocument(
   plan: Plan,
   recovery: Recovery,
-  { notes, next }: { readonly notes: readonly string[]; readonly next: OfferedCommand | null },
+  {
+    notes,
+    next,
+    now,
+  }: { readonly notes: readonly string[]; readonly next: OfferedCommand | null; readonly now?: number },
 ): Document {
   const { source, takesOver } = recovery;
   const replaced =
@@ -61,7 +65,7 @@ export function recoveryDocument(
     ],
     sections: [
       ...changesSection(recovery.changes),
-      ...cutSections(recovery),
+      ...cutSections(recovery, now),
       ...section('Surviving disks', diskTable(recovery.disks, recovery.source)),
       ...section(
         'Servers',

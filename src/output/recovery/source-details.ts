@@ -51,8 +51,8 @@ export function givenUpCountWords({ givenUpTransactions, givenUpWrites }: Cut): 
   return `at least ${countWords(givenUpTransactions, 'later transaction')}, among them ${countWords(givenUpWrites, 'write')} of clients. That count is from the time of the plan: writes between the plan and the stop of the servers come on top`;
 }
 
-/** Empty if the recovery keeps all transactions of its source. */
-export function cutSections({ source: { cut, last } }: Recovery): readonly Section[] {
+/** Empty if the recovery keeps all transactions of its source. `now`: as for {@link pastMomentWords}. */
+export function cutSections({ source: { cut, last } }: Recovery, now?: number): readonly Section[] {
   if (cut === undefined) return [];
   const rows = [...cut.kept, ...cut.givenUp].map(({ zxid, at, kind, path, znodes }) => [
     // After damage, the data end before the cut.
@@ -65,7 +65,7 @@ export function cutSections({ source: { cut, last } }: Recovery): readonly Secti
   return section(
     'Transactions around the cut',
     paragraph(
-      `The whole tree goes back to before ${pastMomentWords(cut.moment)}. That gives up ${givenUpCountWords(cut)}. The table has the two neighbours of the cut, and the nearest writes.`,
+      `The whole tree goes back to before ${pastMomentWords(cut.moment, now)}. That gives up ${givenUpCountWords(cut)}. The table has the two neighbours of the cut, and the nearest writes.`,
     ),
     table(['', 'zxid', "leader's time (UTC)", 'kind', 'path'], rows),
   );

@@ -1,6 +1,6 @@
 // The parts of a recovery, in the words that all views and messages use.
 
-import { bytesWords, moment } from '../../model/wording.js';
+import { bytesWords, countWords, moment } from '../../model/wording.js';
 import type { DataComparison, Disk, LastTransaction, SourcePlace, PastMoment } from './recovery.js';
 import { isKeptDiskName } from './choose-disk.js';
 
@@ -25,16 +25,39 @@ export function timeWords(at: number): string {
   return moment(new Date(at).toISOString());
 }
 
-/** It follows "before". */
-export function pastMomentWords(wanted: PastMoment): string {
+/** It follows "before". With `now`, in ms since 1970, it says how long ago a time was: leave that out in text that is read later. */
+export function pastMomentWords(wanted: PastMoment, now?: number): string {
   switch (wanted.kind) {
     case 'zxid':
       return `transaction ${wanted.zxid}`;
     case 'time':
-      return `${timeWords(wanted.at)}${wanted.assumedZone === null ? '' : ` (your time was read in the time zone of this machine, ${wanted.assumedZone})`}`;
+      return `${exactTimeWords(wanted.at)}${now === undefined ? '' : `, ${agoWords(now - wanted.at)}`}${wanted.assumedZone === null ? '' : ` (your time was read in the time zone of this machine, ${wanted.assumedZone})`}`;
     case 'deletion':
       return `the deletion of ${wanted.path}`;
   }
+}
+
+/** For a refusal: how `--before TIME` was read. Empty for other moments. */
+export function typedTimeLines(wanted: PastMoment | undefined, now: number): readonly string[] {
+  return wanted?.kind === 'time' ? [`--before means ${pastMomentWords(wanted, now)}`] : [];
+}
+
+function exactTimeWords(at: number): string {
+  const fraction = at % 1000 === 0 ? '' : `.${String(at % 1000).padStart(3, '0')}`;
+  return timeWords(at).replace(' UTC', `${fraction} UTC`);
+}
+
+const agoUnits = [
+  ['day', 86_400_000],
+  ['hour', 3_600_000],
+  ['minute', 60_000],
+] as const;
+
+/** `90 minutes ago`, `17 hours ago`, `3 hours in the future`. */
+function agoWords(agoMs: number): string {
+  const lengthMs = Math.abs(agoMs);
+  const [unit, unitMs] = agoUnits.find(([, ms]) => lengthMs >= 2 * ms) ?? ['second', 1000];
+  return `${countWords(Math.round(lengthMs / unitMs), unit)} ${agoMs < 0 ? 'in the future' : 'ago'}`;
 }
 
 /** `0x300000064 from 2026-12-27 03:12:45 UTC`. */
