@@ -23,7 +23,13 @@ import {
   table,
   verbatim,
 } from '../text/document.js';
-import { clientSentences, damageSentences, isSourceDisk, neverStartSentences } from './recovery-warnings.js';
+import {
+  clientSentences,
+  damageSentences,
+  isSourceDisk,
+  neverStartSentences,
+  stopFirstSentences,
+} from './recovery-warnings.js';
 import { originBlocks, cutSections } from './source-details.js';
 import { changesSection } from './changes-section.js';
 import { recoveredMastersSection } from './masters-section.js';
@@ -64,6 +70,7 @@ export function recoveryDocument(
       ]),
     ],
     sections: [
+      ...section('What to do first', list(stopFirstSentences(recovery))),
       ...changesSection(recovery.changes),
       ...cutSections(recovery, now),
       ...section('Surviving disks', diskTable(recovery.disks, recovery.source)),

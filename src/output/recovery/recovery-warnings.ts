@@ -3,6 +3,7 @@
 import { missingFrom } from '../../model/change.js';
 import type { Ensemble } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
+import { applicationAdvice } from '../../planner/recovery/applications.js';
 import { isLaterZxid, newestZxidOf } from '../../planner/recovery/choose-disk.js';
 import type { Disk, Recovery } from '../../planner/recovery/recovery.js';
 import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
@@ -65,7 +66,7 @@ export function clientSentences({ from, to }: Members, recovery: Recovery): read
   return [
     sessionWords(recovery),
     'A znode can have an older value than a client has read, and sequence numbers can be given out again. Restart clients that cache data, hold locks or elect leaders.',
-    ...(recovery.sessions?.because === 'goes-back' || givesUpWrites(recovery) ? stepBackSentences : []),
+    ...(goesBack(recovery) ? stepBackSentences(recovery) : []),
     ...(to.length === 1 && recovery.sessions?.kind !== 'end'
       ? [
           'A single server can run standalone, and then has no new epoch: it refuses a client that has seen a later transaction, until that client restarts.',
@@ -75,12 +76,27 @@ export function clientSentences({ from, to }: Members, recovery: Recovery): read
   ];
 }
 
-const stepBackSentences = [
-  'Applications act on the old values, and undoing this recovery does not undo that. For example, Kafka deletes messages by a former retention. If you can, stop them first, and check their settings before they start.',
-  'Kafka: after the recovery, stop all brokers, and only then start them. A rolling restart is not enough, because brokers ignore a controller whose epoch has gone back.',
-  'Kafka: then restart its producers and consumers. They remember later leader epochs, and may not find the leader of a partition.',
-  'Kafka: last, look for under-replicated partitions. If a follower keeps logging "out of range", stop its broker, move the folder of that partition out of log.dirs, and start it.',
-];
+function goesBack(recovery: Recovery): boolean {
+  return recovery.sessions?.because === 'goes-back' || givesUpWrites(recovery);
+}
+
+/** What to do before a recovery that goes back in time. Empty for another one. */
+export function stopFirstSentences(recovery: Recovery): readonly string[] {
+  if (!goesBack(recovery)) return [];
+  return [
+    'Stop each application that erases its own data when its znodes are gone. Undoing this recovery does not bring such data back.',
+    ...(recovery.applications ?? []).flatMap((one) => applicationAdvice(one, 'recover').before),
+  ];
+}
+
+function stepBackSentences({ applications }: Recovery): readonly string[] {
+  return [
+    'Applications act on the old values, and undoing this recovery does not undo that. If you can, stop them first, and check their settings before they start.',
+    ...(applications?.flatMap((one) => applicationAdvice(one, 'recover').after) ?? [
+      'Some applications need further steps before and after a recovery: see `succession help applications`.',
+    ]),
+  ];
+}
 
 function sessionWords(recovery: Recovery): string {
   if (recovery.sessions?.kind === 'end')

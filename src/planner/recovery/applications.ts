@@ -3,7 +3,9 @@
 
 import * as z from 'zod';
 
-export const applicationSchema = z.enum(['kafka', 'clickhouse', 'bookkeeper', 'solr']);
+const names = ['kafka', 'clickhouse', 'bookkeeper', 'solr'] as const;
+// The dashboard shows the advice. With this mark, its bundle leaves zod out.
+export const applicationSchema = /* @__PURE__ */ z.enum(names);
 export type Application = z.infer<typeof applicationSchema>;
 
 /** Whole sentences that name the application. `before`: what to do or know first. `after`: what to do after the run. */
@@ -116,7 +118,7 @@ const known: Readonly<Record<Application, KnownApplication>> = {
   },
 };
 
-const patterns = applicationSchema.options.map((application) => ({
+const patterns = names.map((application) => ({
   application,
   pattern: new RegExp(`/(?:${known[application].marks.join('|').replaceAll('*', '[^/]+')})(?:/|$)`),
 }));

@@ -1,6 +1,7 @@
 // What the plan of a recovery stores: the hosts that are lost, the disks that survived, and the data that it keeps.
 
 import * as z from 'zod';
+import { applicationSchema } from './applications.js';
 import { treeChangesSchema } from './tree-changes.js';
 import { mesosLogFateSchema } from './mesos-logs.js';
 
@@ -171,6 +172,8 @@ export const recoverySchema = z.object({
   sessions: sessionChoiceSchema.optional(),
   /** In the source, as `srvr` counts them. Absent: its tree was not read. */
   znodes: count.optional(),
+  /** Those that have znodes in the source, or znodes that vanish. Absent: its tree was not read, or an earlier release has made the plan. */
+  applications: z.array(applicationSchema).readonly().optional(),
   /** Against the present tree. Absent: the source is that tree, or a release up to 0.4.0 has made the plan. */
   changes: treeChangesSchema.optional(),
   /** All hosts of `--gone`. Unlike `Plan.gone`, they can be observers, or new members of an unfinished run. */

@@ -58,6 +58,12 @@ test.each([{ leaders }, { leaders: [] }])(
   },
 );
 
+test('tells the caller the paths that vanish', async () => {
+  const paths: string[] = [];
+  await changedZnodes(hosts, await subject(), (path) => paths.push(path));
+  expect(paths).toEqual(['/app/new']);
+});
+
 test('the recovery of a lost quorum from its best disk reads nothing', async () => {
   const lost = await subject({ kind: 'best-disk', host: 'zk1' } as RecoverySource);
   expect(await changedZnodes(hosts, { ...silent(lost), leaders: [] })).toBeNull();

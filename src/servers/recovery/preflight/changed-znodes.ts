@@ -24,11 +24,12 @@ const maxZnodes = 2_000_000;
 
 /**
  * The present tree is that of the leader, or without a quorum that of the best disk. Null: the source is that tree. Never
- * throws because of a host or a file.
+ * throws because of a host or a file. `onVanishing` gets the path of each znode that only the present tree has.
  */
 export async function changedZnodes(
   { cluster, say }: ReadingHosts,
   { source: { source, content }, survivors, leaders, znodes = 0 }: ChangeSubject,
+  onVanishing?: (path: string) => void,
 ): Promise<TreeChanges | null> {
   const [leader, rival] = leaders;
   if (rival !== undefined) return notCompared('two members lead, so there is no one present tree');
@@ -53,7 +54,10 @@ export async function changedZnodes(
   });
   const ignored = ['/zookeeper', ownNode({ node: cluster.security?.node })];
   const compared = await compareTrees(filesOf(content), filesOf(present), ignored);
-  if (compared.kind === 'compared') return { kind: 'compared', host, groups: groupChanges(compared.znodes) };
+  if (compared.kind === 'compared') {
+    for (const { kind, path } of compared.znodes) if (kind === 'vanish') onVanishing?.(path);
+    return { kind: 'compared', host, groups: groupChanges(compared.znodes) };
+  }
   const files = compared.side === 'source' ? recoverySourceWords(source) : `the disk of ${host}`;
   return notCompared(`${files} can't be read: ${compared.reason}`);
 }

@@ -4,6 +4,11 @@ import { ownNode } from '../../../clients/zookeeper/access.js';
 import { hostFault, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
 import type { Address } from '../../../model/ensemble.js';
 import { formatList } from '../../../model/wording.js';
+import {
+  type Application,
+  applicationOf,
+  applicationSchema,
+} from '../../../planner/recovery/applications.js';
 import { recoverySourceWords } from '../../../planner/recovery/recovery-wording.js';
 import type { Recovery, SessionChoice } from '../../../planner/recovery/recovery.js';
 import { givesUpWrites, sessionChoice } from '../../../planner/recovery/sessions.js';
@@ -31,7 +36,7 @@ export interface TreeSubject extends Pick<Recovery, 'leaders'> {
   readonly nextOptions?: ReadonlyMap<Address, NextOptions>;
 }
 
-export interface ExaminedTree extends Pick<Recovery, 'znodes' | 'changes'> {
+export interface ExaminedTree extends Pick<Recovery, 'znodes' | 'applications' | 'changes'> {
   readonly sessions: SessionChoice;
   readonly problems: readonly HostProblem[];
 }
@@ -44,8 +49,20 @@ export async function examineTree(hosts: ReadingHosts, subject: TreeSubject): Pr
   const tree = await checkSourceTree(hosts, subject);
   // A refusal shows no plan.
   const isRefused = tree.problems.some(({ kind }) => kind === 'fault');
-  const changes = isRefused ? null : await changedZnodes(hosts, { ...subject, znodes: tree.znodes });
-  return changes === null ? tree : { ...tree, changes };
+  // An application that is younger than the source loses all its znodes, so it needs the advice most.
+  const found = new Set<Application | null>(tree.applications);
+  const changes = isRefused
+    ? null
+    : await changedZnodes(hosts, { ...subject, znodes: tree.znodes }, (path) =>
+        found.add(applicationOf(path)),
+      );
+  return {
+    ...tree,
+    ...(tree.applications !== undefined && {
+      applications: applicationSchema.options.filter((one) => found.has(one)),
+    }),
+    ...(changes !== null && { changes }),
+  };
 }
 
 async function checkSourceTree(hosts: ReadingHosts, subject: TreeSubject): Promise<ExaminedTree> {
@@ -92,7 +109,12 @@ async function checkSourceTree(hosts: ReadingHosts, subject: TreeSubject): Promi
     ]),
   );
   const ofLogin = await loginProblems(hosts, tree, loads, leaders.length > 0);
-  return { sessions, znodes: tree.znodes, problems: byCause([...ofServers.flat(), ...ofLogin]) };
+  return {
+    sessions,
+    znodes: tree.znodes,
+    applications: tree.applications,
+    problems: byCause([...ofServers.flat(), ...ofLogin]),
+  };
 }
 
 /** The settings that check-load.ts looks at, as one text. */

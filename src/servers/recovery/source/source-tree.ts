@@ -1,6 +1,7 @@
 // Reads the tree of a source, once for the plan and the run.
 
 import { ownNode } from '../../../clients/zookeeper/access.js';
+import { type Application, applicationOf } from '../../../planner/recovery/applications.js';
 import { isUsable } from '../../../planner/recovery/choose-disk.js';
 import { type DiskContent, partBytes } from '../../storage/disk/disk-content.js';
 import type { DiskFiles } from '../../storage/disk/disk-files.js';
@@ -9,15 +10,18 @@ import { readTree, type Tree } from '../../storage/tree/read-tree.js';
 import { loginPaths } from '../../checks/security/check-login.js';
 import type { ReadingHosts } from './read-sources.js';
 
+/** `applications`: those that have znodes in it. */
+type SourceTree = Tree & { readonly applications: readonly Application[] };
+
 /** The last reading. A server only appends to its files, so the same parts with the same last transaction have the same tree. */
-let known: { readonly key: string; readonly tree: Tree } | null = null;
+let known: { readonly key: string; readonly tree: SourceTree } | null = null;
 
 /** `withDigest` takes about twice as long. Read-only; never throws because of a host or a file. */
 export async function sourceTree(
   { cluster, say }: ReadingHosts,
   { at, needed, disk, digest }: DiskContent & { readonly at: DiskFiles },
   withDigest: boolean,
-): Promise<Tree | DiskUnknown> {
+): Promise<SourceTree | DiskUnknown> {
   const questions = {
     digest: withDigest && digest !== null,
     aclPaths: loginPaths(ownNode({ node: cluster.security?.node })),
@@ -26,7 +30,13 @@ export async function sourceTree(
   const key = JSON.stringify([at.name, parts, isUsable(disk) && disk.last, digest, questions]);
   if (known?.key === key) return known.tree;
   const open = countingOpen(at, readingProgress(`${at.name}: read the znodes in`, partBytes(needed), say));
-  const tree = await readTree(open, needed, questions);
+  const found = new Set<Application | null>();
+  const read = await readTree(open, needed, {
+    ...questions,
+    onPath: (path) => found.add(applicationOf(path)),
+  });
+  const tree =
+    read.kind === 'tree' ? { ...read, applications: [...found].filter((one) => one !== null) } : read;
   known = tree.kind === 'tree' ? { key, tree } : null;
   return tree;
 }
