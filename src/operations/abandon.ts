@@ -10,6 +10,8 @@ import type { LiveCluster } from '../platforms/contract/live-cluster.js';
 import { zookeeperLock } from '../servers/actions/znodes/cluster-lock.js';
 import { pause } from '../remote/pause.js';
 import { clearWrites } from '../servers/actions/znodes/write-probe-znodes.js';
+import { removeUnbegun } from '../servers/restore/restore-leftovers.js';
+import { cleanAfterRestore } from './recovery/ended-restores.js';
 import { readCluster } from './cluster/cluster-file.js';
 import { deadline, knownAddresses } from './cluster/cluster.js';
 import { historyOfCluster, identityOf, runOfCluster } from './cluster/cluster-runs.js';
@@ -40,9 +42,11 @@ type Ended =
   | { readonly kind: 'abandoned'; readonly state: RunState | null }
   /** The process of the run lives, and stops before its next change. Then the run can be abandoned. */
   | { readonly kind: 'lock-released' }
-  | { readonly kind: 'already-over' };
+  | { readonly kind: 'already-over' }
+  /** A restore whose process has died before its journal began. Its folder is removed. */
+  | { readonly kind: 'never-begun' };
 
-/** Abandons a run. Its changes of members stay, and its seeds are removed. */
+/** Abandons a run. Its changes of members stay, and its seeds are removed, as is what a restore has left. */
 export function abandon(options: z.input<typeof requestSchema>, operator: Operator): Promise<Ended | Failed> {
   return operate(requestSchema, options, operator, abandonRequested);
 }
@@ -53,6 +57,7 @@ async function abandonRequested(
 ): Promise<Ended> {
   const runs = await listRuns(context.home);
   const local = runs.includes(run) ? runFolder(context.home, run) : null;
+  if (local !== null && (await removeUnbegun(local))) return { kind: 'never-begun' };
   const file = clusterFile ?? (local === null ? undefined : clusterFileOfRun(local));
   if (file === undefined)
     throw badInput(
@@ -98,6 +103,7 @@ async function abandonRequested(
       throw notAsExpected(end.reason);
     case 'abandoned':
       if (end.was === 'live') return { kind: 'lock-released' };
+      if (cluster !== null && folder !== null) await cleanAfterRestore(context, cluster, folder);
       if (end.was === 'over') return { kind: 'already-over' };
       if (cluster !== null) await clearWrites(cluster.reach, addresses, { run }, deadline(30_000));
       if (cluster !== null && state !== null) {

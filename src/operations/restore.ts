@@ -4,12 +4,12 @@ import { resolve } from 'node:path';
 import * as z from 'zod';
 import type { Failure } from '../engine/contract/failure.js';
 import { offer } from '../engine/contract/next-command.js';
-import { writing } from '../engine/journal/journal.js';
+import type { RunFolder } from '../engine/journal/run-folder.js';
 import { isOver } from '../engine/journal/run-state.js';
 import { plannedTasksOf } from '../engine/tasks/planned-tasks.js';
-import { addressesIn } from '../model/ensemble.js';
 import { confirmedRisks } from '../planner/confirmed-risks.js';
 import type { Plan } from '../planner/plan.js';
+import { typedTimeLines } from '../planner/recovery/recovery-wording.js';
 import { restorePlan } from '../planner/restore/restore-plan.js';
 import type { Restore } from '../planner/restore/restore.js';
 import type { LiveCluster } from '../platforms/contract/live-cluster.js';
@@ -20,9 +20,11 @@ import { identityOf } from './cluster/cluster-runs.js';
 import { localRuns } from './cluster/local-runs.js';
 import { within } from './cluster/cluster.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
-import type { Operator, Planned } from './operator.js';
+import type { AnnotatedPlan, Operator, Planned } from './operator.js';
 import { type Failed, ProblemError, refuseIfAborted } from './problem.js';
 import { restoreFields, restoreRequestOf } from './recovery/restore-fields.js';
+import { sweepRestores } from './recovery/ended-restores.js';
+import { restoreServersOf } from './recovery/restore-servers.js';
 import { concludeRun, type RunOutcome } from './run/conclude-run.js';
 import { type Declined, hasConsent } from './run/consent.js';
 import { announceRun, beginRun } from './run/drive-run.js';
@@ -49,16 +51,11 @@ export type RestoreOutcome = RunOutcome | Planned | Declined | Failed;
 export function restore(options: RestoreOptions, operator: Operator = {}): Promise<RestoreOutcome> {
   return operate(requestSchema, options, operator, async (context, fields): Promise<RestoreOutcome> => {
     const file = clusterFile(context, fields.cluster);
+    const beganAt = Date.now();
     const cluster = await readCluster(file, context.signal);
-    const ready = await readyRestore(context, cluster, restoreRequestOf(fields, cluster, file));
-    const plan = planOf(cluster, ready.restore);
-    const annotated = { plan, notes: ready.notes, assumesHealth: false };
-    if (ready.restore.transactions === 0) return { kind: 'nothing-to-do', ...annotated };
-    if (fields.dryRun) return { kind: 'planned', ...annotated };
-    const review = { ...annotated, cluster: cluster.name, risks: confirmedRisks(plan) };
-    if (!(await hasConsent(context, review))) return { kind: 'declined', review };
-    const folder = await announceRun(context);
-    await writing(() => saveRestore(folder.path, ready));
+    const prepared = await prepareRun(context, cluster, restoreRequestOf(fields, cluster, file, beganAt));
+    if (prepared.kind !== 'saved') return prepared;
+    const { folder, plan } = prepared;
     const end = await beginRun(context, {
       purpose: 'apply',
       folder,
@@ -70,6 +67,32 @@ export function restore(options: RestoreOptions, operator: Operator = {}): Promi
     });
     return concludeRun(context, folder, end);
   });
+}
+
+/** The values are on the disk when it returns, and no longer in the memory. */
+async function prepareRun(
+  context: OperationContext,
+  cluster: LiveCluster,
+  request: RestoreRequest,
+): Promise<Planned | Declined | { readonly kind: 'saved'; readonly folder: RunFolder; readonly plan: Plan }> {
+  const ready = await readyRestore(context, cluster, request);
+  const plan = planOf(cluster, ready.restore);
+  const annotated: AnnotatedPlan = { plan, notes: ready.notes, assumesHealth: false };
+  if (ready.restore.transactions === 0) return { kind: 'nothing-to-do', ...annotated };
+  if (request.isDryRun === true) return { kind: 'planned', ...annotated };
+  const review = { ...annotated, cluster: cluster.name, risks: confirmedRisks(plan) };
+  if (!(await hasConsent(context, review))) return { kind: 'declined', review };
+  await sweepRestores(context);
+  const folder = await announceRun(context);
+  await saveRestore(folder.path, ready, context.say).catch((error: unknown) => {
+    if (!(error instanceof Error && 'syscall' in error)) throw error;
+    const lines = [
+      `The restore has not begun, because it can't copy the znodes into ${context.home}: ${error.message}`,
+      '  Make room on that disk of this machine, or name another folder with --home. Then repeat the command.',
+    ];
+    throw new ProblemError({ kind: 'interrupted', lines });
+  });
+  return { kind: 'saved', folder, plan };
 }
 
 /** Large disks take long to read. Each question to a host has a shorter limit of its own. */
@@ -90,9 +113,10 @@ async function readyRestore(
   const survey = await within(surveyLimitMs, stop, (signal) => surveyRestore({ ...site, signal }, request));
   refuseIfAborted(stop);
   if (survey.kind !== 'refused') return survey;
+  const seen = [...typedTimeLines(request.source.before, Date.now()), ...survey.failure.seen];
   throw new ProblemError({
     kind: 'not-ready',
-    failure: await withOpenRestore({ home }, cluster, request, survey.failure),
+    failure: await withOpenRestore({ home }, cluster, request, { ...survey.failure, seen }),
   });
 }
 
@@ -110,8 +134,8 @@ async function withOpenRestore(
 }
 
 function planOf(cluster: LiveCluster, planned: Restore): Plan {
-  const { name, platform, idPolicy, zookeeperVersion: zookeeper, ensemble: from, reach } = cluster;
+  const { name, platform, idPolicy, zookeeperVersion: zookeeper, ensemble: from } = cluster;
   const about = { createdBy: `succession ${version}`, cluster: name, platform, idPolicy, zookeeper, from };
-  const tasks = restoreTasks({ reach, members: addressesIn(from) }, planned, '');
+  const tasks = restoreTasks(restoreServersOf(cluster, from), planned, '');
   return { ...restorePlan(about, planned), plannedTasks: plannedTasksOf(tasks, []) };
 }

@@ -8,6 +8,8 @@ import { wayBack } from '../engine/lifecycle/way-back.js';
 import { isWorkedOn } from '../engine/lock/process-lock.js';
 import { ownLab } from '../lab/processes/daemon-client.js';
 import { readClusterOfRun } from './cluster/cluster-file.js';
+import { removeUnbegun } from '../servers/restore/restore-leftovers.js';
+import { unbegunWords } from './recovery/ended-restores.js';
 import { chooseOpenRun } from './history/choose-run.js';
 import { readRun } from './history/run-report.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
@@ -81,6 +83,8 @@ async function continueRun(
 ): Promise<RunOutcome | LossesDeclined> {
   const folder = await chooseOpenRun(context, request.run);
   const clusterFile = clusterFileOfRun(folder);
+  if (await removeUnbegun(folder))
+    throw notAsExpected(unbegunWords(folder.run), '  Repeat `succession restore`.');
   const state = await readRun(folder);
   const isRecovery = recoveryOf(state.plan) !== null;
   const isRehearsal = state.purpose === 'rehearsal';

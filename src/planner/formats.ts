@@ -90,6 +90,8 @@ const features: readonly Feature[] = [
     name: '`fullStopFor`',
     isIn: ({ stages }) => stages.some((stage) => fullStopReleaseOf(stage) !== undefined),
   },
+  // An earlier release would set no access list, and watch no member.
+  { version: 11, name: '`restore.load`', isIn: ({ restore }) => restore?.load !== undefined },
   { version: 11, name: '`otherReleases`', isIn: ({ otherReleases }) => otherReleases !== undefined },
 ];
 

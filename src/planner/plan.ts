@@ -345,7 +345,7 @@ export const planSchema = z.object({
   /** Members that recent runs have added. Clients may not know them yet. Absent: none. */
   recentMembers: z.array(address).readonly().optional(),
   stages: z.array(stageSchema).readonly(),
-  /** What `succession restore` writes. Such a plan has no stages, and the version 10. */
+  /** What `succession restore` writes. Such a plan has no stages, and at least the version 10. */
   restore: restoreSchema.optional(),
   /** Absent if the platform has no tasks around the stages, or the plan was made without a cluster file. */
   plannedTasks: plannedTasksSchema.optional(),

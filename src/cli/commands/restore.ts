@@ -29,7 +29,9 @@ interface RestoreCommandOptions extends NotifyOptions {
   readonly fromFile?: string;
   readonly before?: string;
   readonly beforeDelete?: string;
+  readonly deletion?: string;
   readonly allowDamagedSource?: true;
+  readonly allowLowCounters?: true;
   readonly dryRun?: true;
   readonly confirm?: string;
 }
@@ -43,12 +45,13 @@ export function restoreCommand(program: Program): Command {
     .addOption(clusterOption())
     .addOption(detailsOption())
     .option('--to <path>', 'restore the subtree under this path instead')
-    .option('--overwrite', 'also set znodes that have other values; the report says how to undo that')
+    .option('--overwrite', 'also set znodes with other values or ACLs; the report says how to undo that')
     .option('--before <time|zxid>', 'restore the state before it; default: before the deletion')
     .option(
       '--before-delete <znode>',
       'restore the state before the deletion of this znode, which can be PATH',
     )
+    .option('--deletion <zxid>', 'undo the deletion that a plan or a refusal names by this transaction')
     .option('--from-disk <A>', 'read the files of this member; default: any that serves')
     .option('--from-backup <run>', 'read this kept disk or backup; with --from-disk, that on this host')
     .option('--from-folder <path>', 'read the snapshots and logs in this folder of this machine')
@@ -56,6 +59,10 @@ export function restoreCommand(program: Program): Command {
     .option(
       '--allow-damaged-source',
       'accept a source that lacks transactions; --confirm does not include this',
+    )
+    .option(
+      '--allow-low-counters',
+      'leave counters and versions low that take over an hour; --confirm does not include this',
     )
     .option('--dry-run', 'show the plan, and change nothing')
     .option('--confirm <name>', 'name of the cluster, to accept the writes')
@@ -81,20 +88,26 @@ export function restoreCommand(program: Program): Command {
           terminal.err(
             `${documentText(documentOf(context, review, null), palette, terminal.size().columns)}\n`,
           );
-        return promptForConsent(terminal, review, options, confirmedCommand(self, review.cluster));
+        return promptForConsent(
+          terminal,
+          review,
+          options,
+          confirmedCommand(self, review.cluster, review.plan),
+        );
       };
-      const { cluster, to, overwrite, dryRun, notifyCommand, notifyUrl } = options;
+      const { cluster, to, overwrite, deletion, allowLowCounters, dryRun, notifyCommand, notifyUrl } =
+        options;
       const { fromDisk, fromBackup, fromFolder, fromFile, before, beforeDelete, allowDamagedSource } =
         options;
       const source = { fromDisk, fromBackup, fromFolder, fromFile, before, beforeDelete, allowDamagedSource };
-      const wanted = { cluster, path, to, overwrite, dryRun, ...source };
+      const wanted = { cluster, path, to, overwrite, deletion, allowLowCounters, dryRun, ...source };
       const request = { ...wanted, notifyCommand, notifyUrl, home: context.home, signal };
       const outcome = unlessFailed(context, await restore(request, { ...operator, confirm }));
       if (outcome.kind === 'declined') throw declinedError();
       if ('run' in outcome) return program.end(await printOutcome(context, outcome));
       const next =
         outcome.kind === 'planned' && options.confirm === undefined
-          ? { purpose: 'Run it', command: confirmedCommand(self, outcome.plan.cluster ?? '') }
+          ? { purpose: 'Run it', command: confirmedCommand(self, outcome.plan.cluster ?? '', outcome.plan) }
           : null;
       printResult(context, outcome.plan, viewsOf(documentOf(context, outcome, next)));
     });
@@ -110,6 +123,7 @@ function documentOf(
   return restoreDocument(plan, plan.restore, {
     notes,
     next,
+    now: Date.now(),
     extent: details || output !== 'text' ? 'full' : 'short',
   });
 }

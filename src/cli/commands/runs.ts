@@ -12,6 +12,7 @@ import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { paragraph, table } from '../../output/text/document.js';
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { abandon } from '../../operations/abandon.js';
+import { unbegunWords } from '../../operations/recovery/ended-restores.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
 import type { CommandContext, Program } from '../terminal/terminal.js';
@@ -127,6 +128,8 @@ async function abandonAndTell(
         `The lock of the cluster is released. The process of run ${run} stops before its next change.`,
         `  Then abandon the run: ${spell({ kind: 'abandon', run }, cluster ?? '')}`,
       );
+    case 'never-begun':
+      return context.say(unbegunWords(run));
     case 'already-over':
       return context.say(`Run ${run} had ended already. It holds no lock.`);
     case 'abandoned':

@@ -159,6 +159,7 @@ export interface WholeNode {
   readonly counter: number;
   readonly mzxid: bigint;
   readonly isEphemeral: boolean;
+  readonly children: number;
 }
 
 export async function readWholeNode(connection: Connection, path: string): Promise<WholeNode> {
@@ -171,7 +172,14 @@ export async function readWholeNode(connection: Connection, path: string): Promi
       const { mzxid, version, cversion, owner, children } = statOfAnswer(answer);
       // A server shows twice the counter, less the children, in 32 bits (`DataNode.copyStat`).
       const counter = (cversion + children) >>> 1;
-      return { value: data && Buffer.from(data), version, counter, mzxid, isEphemeral: owner !== 0n };
+      return {
+        value: data && Buffer.from(data),
+        version,
+        counter,
+        mzxid,
+        isEphemeral: owner !== 0n,
+        children,
+      };
     },
   );
   return reply.value;

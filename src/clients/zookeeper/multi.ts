@@ -63,12 +63,23 @@ function encodePart(part: MultiPart): readonly Buffer[] {
 
 /** What the part adds to a request. It adds no more to the transaction in the logs. */
 export function multiPartBytes(part: MultiPart): number {
-  return encodePart(part).reduce((sum, { length }) => sum + length, 0);
+  // A header, the length of the path, and a version or the flags.
+  const always = headerBytes + 8 + Buffer.byteLength(part.path);
+  if (!('value' in part)) return always;
+  const withValue = always + 4 + (part.value?.length ?? 0);
+  if (part.kind === 'set') return withValue;
+  const ofAcl = part.acl.reduce((sum, { scheme, id }) => sum + 12 + Buffer.byteLength(scheme + id), 4);
+  return withValue + ofAcl + (part.life.kind === 'ttl' ? 8 : 0);
 }
 
 /** Rejects with a `ZooKeeperError` only if the server has not judged the parts. */
 export async function writeAtOnce(connection: Connection, parts: readonly MultiPart[]): Promise<MultiEnd> {
-  const body = Buffer.concat([...parts.flatMap(encodePart), header(operations.error, true)]);
+  // A restore repeats one part hundreds of times.
+  const encoded = new Map([...new Set(parts)].map((part) => [part, Buffer.concat(encodePart(part))]));
+  const body = Buffer.concat([
+    ...parts.flatMap((part) => encoded.get(part) ?? []),
+    header(operations.error, true),
+  ]);
   return (await connection.request(operations.multi, [body], 'multi', endIn)).value;
 }
 

@@ -15,6 +15,7 @@ const runFailureCodes = [
   'wrong-member',
   'wrong-version',
   'no-way-back',
+  'member-lost-in-restore',
   'diverged',
   'gate-limit',
   'seed-failed',

@@ -120,6 +120,16 @@ export const runFailures: Readonly<Record<RunFailureCode, FailureEntry>> = {
       'If the command itself is wrong, end the run with `succession runs --abandon RUN`, and apply the upgrade again.',
     ],
   },
+  'member-lost-in-restore': {
+    meaning:
+      'A member has stopped serving while a restore was writing, or has stayed behind for a minute. The run writes nothing more.',
+    cause: 'An election, a crash, or a heap or a disk that is full.',
+    responsible: 'cluster',
+    evidence: 'Each such member, with the end of our connection to it.',
+    remedy: [
+      'Find the cause with `succession status`, and correct it. Then resume: the run needs only a quorum.',
+    ],
+  },
   'no-way-back': {
     meaning:
       'A rollback is refused because the run has finished, or because it would return to ZooKeeper 3.4.',

@@ -160,10 +160,9 @@ export const taskFailures: Readonly<Record<TaskKind, FailureEntry>> = {
   },
   ...recoveryFailures,
   'restore-znodes': {
-    meaning:
-      'A restore does not begin, or has not written all its znodes. No server was stopped, and no znode was deleted.',
+    meaning: 'A restore does not begin, or has not written all its znodes. It has deleted no znode.',
     cause:
-      'The source lacks the path, our login lacks a right, a hard quota is too low, or no quorum serves.',
+      'The source lacks the path, our login lacks a right, a heap, a disk or a hard quota is too small, a counter would take too long, or no quorum serves.',
     responsible: 'operator',
     evidence: 'The znodes, and the answers of the servers.',
     remedy: [

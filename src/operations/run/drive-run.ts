@@ -34,6 +34,7 @@ import { type Address, addressesIn } from '../../model/ensemble.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { machinesNow } from '../../engine/journal/moves.js';
 import { startRestore } from '../../engine/restore/restore-lifecycle.js';
+import { restoreServersOf } from '../recovery/restore-servers.js';
 import { restoreTasks } from '../../servers/restore/restore-tasks.js';
 
 interface LiveServers {
@@ -143,7 +144,7 @@ function driveLive(
   const runTasks =
     plan.restore === undefined
       ? (choices.backup ? cluster : withoutBackup(cluster)).runTasks(plan, observers)
-      : restoreTasks({ reach: cluster.reach, members: addressesIn(plan.from) }, plan.restore, folder.path);
+      : restoreTasks(restoreServersOf(cluster, plan.from), plan.restore, folder.path);
   const probeSetup = { run: folder.run, ledgerFile: folder.ledger, ...choices.load };
   const measuring = { writeProbe: zookeeperWriteProbe(cluster.reach, probeSetup), now: () => Date.now() };
   return attached(context, run, measuring, cluster.notify, async (report) => {

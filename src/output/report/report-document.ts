@@ -36,7 +36,7 @@ import { backupSection } from './backup-section.js';
 import { serverListSection } from './server-list-values.js';
 import { recoverySections } from '../recovery/recovery-report.js';
 import { connectionStringSection } from './client-facts.js';
-import { restoreSections } from '../restore/restore-document.js';
+import { restoreSections } from '../restore/restore-report.js';
 
 /** Puts the journal, its state and the measured figures together. */
 export function buildReport(sources: ReportSources): RunReport {

@@ -12,7 +12,7 @@ import type { RunReport } from './report.js';
 import { isCutShort, serviceAnswer } from './service-answer.js';
 import { recoveryFacts } from '../recovery/recovery-report.js';
 import { toDoAnswer } from './to-do-answer.js';
-import { restoreFacts } from '../restore/restore-document.js';
+import { restoreFacts } from '../restore/restore-report.js';
 
 /** Four answers. Before the last, there can be one about new values, and on DC/OS one about Mesos. One that needs attention has a tone. */
 export function reportFacts(report: RunReport): readonly Fact[] {

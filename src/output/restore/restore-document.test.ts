@@ -10,7 +10,12 @@ const [setting, item] = ['/app/settings', '/app/queue/item-0000000003'];
 /** The sections that name this znode, each as text. */
 function sectionsWith(path: string, lists: { differing: string[]; overwrites: string[] }): readonly string[] {
   const restore = { ...(plan.restore ?? expect.fail('no restore')), ...lists };
-  const { sections = [] } = restoreDocument(plan, restore, { notes: [], next: null, extent: 'short' });
+  const { sections = [] } = restoreDocument(plan, restore, {
+    notes: [],
+    next: null,
+    extent: 'short',
+    now: 0,
+  });
   return sections.map((one) => JSON.stringify(one)).filter((text) => text.includes(path));
 }
 

@@ -74,7 +74,8 @@ const time = lastTransactionSchema.shape.at;
 const pastMomentSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('zxid'), zxid: zxidSchema }),
   z.object({ kind: z.literal('time'), at: time, assumedZone: z.string().nullable() }),
-  z.object({ kind: z.literal('deletion'), path: z.string().min(1) }),
+  /** `zxid`: a transaction of the deletion, from `--deletion`. Absent: Succession chooses. */
+  z.object({ kind: z.literal('deletion'), path: z.string().min(1), zxid: zxidSchema.optional() }),
 ]);
 export type PastMoment = Readonly<z.infer<typeof pastMomentSchema>>;
 

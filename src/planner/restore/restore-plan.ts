@@ -33,3 +33,14 @@ export function restoreWords({ path, to }: Pick<Restore, 'path' | 'to'>): string
 export function restoreSourceWords({ source }: Restore): string {
   return source.kind === 'overwritten' ? `the kept values in ${source.path}` : recoverySourceWords(source);
 }
+
+/** What follows if a restore leaves numbers low. It lacks its last full stop. */
+export const lowNumbersRisk =
+  'A low counter gives new znodes numbers that were used before, so that applications skip them or fail, often without an error. A low version can make their writes fail';
+
+export function lowNumberWords({ path, what, wanted, reached }: Restore['beyondLimit'][number]): string {
+  return `${path}: ${what} ${reached} instead of ${wanted}`;
+}
+
+/** The child that raises a counter. One transaction creates and deletes it, so no client can read it. Watches still fire. */
+export const passingChild = 'succession-restore-child';

@@ -30,7 +30,7 @@ export interface RecoveryRequest {
   /** Set if the request is one of `succession restore`, which needs only a source. Then the offered commands are such ones too. */
   readonly subtree?: { readonly path: string; readonly to: string; readonly overwrite: boolean };
   /** The options that turn a refusal off. */
-  readonly overrides: readonly ('--allow-damaged-source' | '--ignore-logs')[];
+  readonly overrides: readonly ('--allow-damaged-source' | '--allow-low-counters' | '--ignore-logs')[];
 }
 
 export interface LocalHistory {
@@ -128,7 +128,7 @@ export function recoverCommandLine({
     ...gone.map((host) => ['--gone', host]),
     ...replacements.map(({ lost, added }) => ['--replace', `${lost}=${added}`]),
     sourceOptions(source),
-    source.before === undefined ? [] : momentOptions(source.before),
+    source.before === undefined ? [] : momentOptions(source.before, subtree?.path),
     ...takesOver.map((run) => ['--take-over', run]),
     sessions === undefined ? [] : ['--sessions', sessions],
     overrides,
@@ -151,13 +151,19 @@ function sourceOptions(source: WantedSource): readonly string[] {
   }
 }
 
-function momentOptions(before: PastMoment): readonly string[] {
+/** `restored`: the path of a restore. It also names the deletion, unless an option does. */
+function momentOptions(before: PastMoment, restored: string | undefined): readonly string[] {
   switch (before.kind) {
     case 'zxid':
       return ['--before', before.zxid];
     case 'time':
       return ['--before', new Date(before.at).toISOString()];
     case 'deletion':
-      return ['--before-delete', before.path];
+      if (before.zxid === undefined) return ['--before-delete', before.path];
+      return [
+        ...(before.path === restored ? [] : ['--before-delete', before.path]),
+        '--deletion',
+        before.zxid,
+      ];
   }
 }

@@ -3,16 +3,16 @@
 // Each question is a `multi` whose last part must fail. So the servers judge our logins, and no rule of theirs is copied here.
 
 import { createHash, randomBytes } from 'node:crypto';
-import type { NodeAcl } from '../../clients/zookeeper/client.js';
+import { type NodeAcl, replaceAcl } from '../../clients/zookeeper/client.js';
 import type { Connection } from '../../clients/zookeeper/connection.js';
-import type { ZooKeeperErrorCode } from '../../clients/zookeeper/error.js';
+import { hasCode, type ZooKeeperErrorCode } from '../../clients/zookeeper/error.js';
 import { logIn } from '../../clients/zookeeper/login.js';
 import { type LastingKind, type MultiPart, writeAtOnce } from '../../clients/zookeeper/multi.js';
 import { compareVersions } from '../../model/change/upgrade.js';
 import { invariant } from '../../model/invariant.js';
+import { passingChild } from '../../planner/restore/restore-plan.js';
 import { openAcl, parentPath } from '../storage/formats/transaction-format.js';
 import { aclKeyOf } from './compare-acls.js';
-import { passingChild } from './plan-batches.js';
 import type { PresentZnode, ZnodeWork } from './plan-changes.js';
 import { askForEach } from './restore-session.js';
 import { clientPath } from './wanted-znodes.js';
@@ -32,6 +32,7 @@ export interface RestoreObstacle {
     | 'no-create'
     | 'no-delete'
     | 'no-write'
+    | 'no-admin'
     | 'ephemeral-parent'
     | 'quota'
     | 'acl'
@@ -53,21 +54,21 @@ const noValue = Buffer.alloc(0);
 /** Versions count up from 0, and -1 means any. */
 const noVersion = -2;
 
-/** `version`: that of ZooKeeper. Rejects with a `ZooKeeperError`. */
+/** `version`: that of ZooKeeper. `ownPlace`: a znode below which each run creates ours. Rejects with a `ZooKeeperError`. */
 export async function checkRights(
   connection: Connection,
   work: readonly ZnodeWork[],
   present: ReadonlyMap<string, PresentZnode>,
-  version: string,
+  { version, ownPlace }: { readonly version: string; readonly ownPlace: string },
 ): Promise<CheckedRights> {
   const created = work.filter((one) => one.present === null);
   const parents = [...new Set(created.map(({ path }) => parentPath(path)))];
   const presentParents = parents.filter((path) => present.has(path));
   const ofPresent = await checkPresent(connection, work, presentParents, present);
-  const [place] = presentParents;
-  if (ofPresent.length > 0 || place === undefined) return { obstacles: ofPresent, key: null, work };
+  const withNewAcl = work.filter(getsAclFirst);
+  if (ofPresent.length > 0 || withNewAcl.length === 0) return { obstacles: ofPresent, key: null, work };
 
-  const trial = `${place}/${passingChild}`;
+  const trial = `${presentParents[0] ?? ownPlace}/${passingChild}`;
   const ofKinds = await askForEach(
     oneForEach(created, ({ life }) => life.kind),
     async ({ path, life }): Promise<readonly RestoreObstacle[]> => {
@@ -79,10 +80,10 @@ export async function checkRights(
         : [];
     },
   );
-  const keys = new Map([...new Set(created.map(({ acl }) => acl))].map((acl) => [acl, aclKeyOf(acl)]));
+  const keys = new Map([...new Set(withNewAcl.map(({ acl }) => acl))].map((acl) => [acl, aclKeyOf(acl)]));
   const closed = new Set<string | undefined>();
   const ofAcls = await askForEach(
-    oneForEach(created, ({ acl }) => keys.get(acl)),
+    oneForEach(withNewAcl, ({ acl }) => keys.get(acl)),
     async ({ path, acl }): Promise<readonly RestoreObstacle[]> => {
       const refusal = await refusalOf(connection, allWrites(trial, acl));
       if (refusal?.index === 0) return [{ kind: 'acl', path, detail: refusal.code }];
@@ -92,8 +93,10 @@ export async function checkRights(
   );
   const obstacles = [...ofKinds, ...ofAcls].flat();
   const withChildren = new Set(parents);
-  const needsKey = ({ path, present: now, acl, sets, counts }: ZnodeWork): boolean =>
-    now === null && closed.has(keys.get(acl)) && (sets + counts > 0 || withChildren.has(path));
+  const needsKey = (one: ZnodeWork): boolean =>
+    getsAclFirst(one) &&
+    closed.has(keys.get(one.acl)) &&
+    (one.sets + one.counts > 0 || withChildren.has(one.path));
   const first = work.find(needsKey);
   if (obstacles.length > 0 || first === undefined) return { obstacles, key: null, work };
   const key = await newKey(connection, trial);
@@ -109,6 +112,10 @@ export async function checkRights(
     work: work.map((one) => (needsKey(one) ? { ...one, acl: [...one.acl, entryOf(key)] } : one)),
   };
 }
+
+/** Whether the access list of the source judges the further writes of this znode. */
+const getsAclFirst = ({ present, aclChange }: ZnodeWork): boolean =>
+  present === null || aclChange?.when === 'first';
 
 export function isKeyEntry({ scheme, id }: NodeAcl[number], key: RunKey | null): boolean {
   return scheme === 'digest' && id === key?.id;
@@ -148,8 +155,14 @@ async function checkPresent(
     creation(`${path}/${passingChild}`, openAcl),
   ]);
   const counted = ofParents.length > 0 ? [] : pathsOf(({ counts }) => counts > 0);
+  const changesOfAcls = work.filter(({ aclChange }) => aclChange !== undefined);
+  const ofAcls = await askForEach(
+    oneForEach(changesOfAcls, ({ path, acl }) => classOf(path) + aclKeyOf(acl)),
+    (one) => checkAclChange(connection, one),
+  );
   return [
     ...ofParents,
+    ...ofAcls.flat(),
     ...(await check('no-delete', counted, childWrites)),
     ...(await check(
       'no-write',
@@ -157,6 +170,21 @@ async function checkPresent(
       (path) => [{ kind: 'set', path: clientPath(path), value: noValue, version: noVersion }],
     )),
   ];
+}
+
+/** A server judges the list and our right before the version. */
+async function checkAclChange(
+  connection: Connection,
+  { path, acl }: ZnodeWork,
+): Promise<readonly RestoreObstacle[]> {
+  try {
+    await replaceAcl(connection, clientPath(path), acl, noVersion);
+  } catch (error) {
+    if (hasCode(error, 'NOAUTH')) return [{ kind: 'no-admin', path: clientPath(path), detail: 'NOAUTH' }];
+    if (hasCode(error, 'INVALIDACL')) return [{ kind: 'acl', path: clientPath(path), detail: 'INVALIDACL' }];
+    if (!hasCode(error, 'BADVERSION', 'NONODE')) throw error;
+  }
+  return [];
 }
 
 /** Null: the servers would accept all these parts. */
@@ -200,5 +228,7 @@ async function newKey(connection: Connection, trial: string): Promise<RunKey | n
 
 /** The first item with each key. */
 function oneForEach<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): readonly Item[] {
-  return [...new Map(items.toReversed().map((item) => [keyOf(item), item])).values()].reverse();
+  const firsts = new Map<unknown, Item>();
+  for (const item of items) if (!firsts.has(keyOf(item))) firsts.set(keyOf(item), item);
+  return [...firsts.values()];
 }

@@ -4,6 +4,7 @@ import type { ZooKeeperErrorCode } from '../../clients/zookeeper/error.js';
 import type { ClientWrite, RestoredZnodes } from '../../planner/restore/restore.js';
 import { parentPath } from '../storage/formats/transaction-format.js';
 import { type Batch, type BatchWrite, workOfWrite } from './plan-batches.js';
+import type { ZnodeWork } from './plan-changes.js';
 import type { NotedClientWrite, RestoreWrites } from './restore-files.js';
 import { clientPath, storedPath } from './wanted-znodes.js';
 
@@ -44,24 +45,36 @@ export class ClientWrites {
     return isClosed ? { kind: 'closed', path: clientPath(parent) } : null;
   }
 
-  /** After the last transaction. `overwritten`: the paths whose values the run has replaced. */
-  result(): Omit<RestoredZnodes, 'overwritten'> & { readonly overwritten: ReadonlySet<string> } {
+  /** Whether the run sets the access list of this znode. */
+  getsAcl({ path, aclChange }: ZnodeWork): boolean {
+    if (aclChange === undefined) return false;
+    return !this.#isTaken(path, aclChange.when === 'first' ? 0 : Infinity, true);
+  }
+
+  /** After the last transaction. `values`, `acls`: the paths at which the run has replaced them. */
+  result(): Pick<RestoredZnodes, 'created' | 'clientWrites'> &
+    Record<'values' | 'acls', ReadonlySet<string>> {
     const { work, batches } = this.#writes;
     const written = batches.flatMap((_, batch) => this.remaining(batch));
     const set = written.filter(({ kind }) => kind === 'set').map((write) => workOfWrite(work, write));
     return {
       created: written.filter(({ kind }) => kind === 'create').length,
-      overwritten: new Set(set.filter(({ present }) => present !== null).map(({ path }) => path)),
+      acls: new Set(work.filter((one) => this.getsAcl(one)).map(({ path }) => path)),
+      values: new Set(set.filter(({ present }) => present !== null).map(({ path }) => path)),
       clientWrites: this.all.map(({ path, kind }) => ({ path, kind })),
     };
   }
 
   /** The counter of a client's znode is still raised: its restored children need that. */
   #isLeftOut(write: BatchWrite, batch: number): boolean {
-    const { path } = workOfWrite(this.#writes.work, write);
-    if (write.kind !== 'count' && (this.#znodes.get(path) ?? Infinity) <= batch) return true;
+    return this.#isTaken(workOfWrite(this.#writes.work, write).path, batch, write.kind !== 'count');
+  }
+
+  #isTaken(path: string, batch: number, countsOwnZnode: boolean): boolean {
+    const isDue = (since: number | undefined): boolean => since !== undefined && since <= batch;
+    if (countsOwnZnode && isDue(this.#znodes.get(path))) return true;
     for (let above = path; ; above = parentPath(above)) {
-      if ((this.#subtrees.get(above) ?? Infinity) <= batch) return true;
+      if (isDue(this.#subtrees.get(above))) return true;
       if (above === '') return false;
     }
   }

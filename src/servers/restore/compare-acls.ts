@@ -10,9 +10,14 @@ export function aclKeyOf(acl: NodeAcl): string {
   return JSON.stringify(acl.map(({ permissions, scheme, id }) => `${permissions} ${scheme}:${id}`).sort());
 }
 
-/** Without the right `admin`, a server shows the login `app:HASH` as `app:x`. Such a hash counts as equal. */
+/** Without the right `admin`, a server shows the login `app:HASH` as `app:x`. */
+function hasHiddenHash(acl: NodeAcl): boolean {
+  return acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
+}
+
+/** A hidden hash counts as equal. */
 export function looksSame(present: NodeAcl, former: NodeAcl): boolean {
-  const isHidden = present.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
+  const isHidden = hasHiddenHash(present);
   const asShown = (entry: NodeAcl[number]): NodeAcl[number] =>
     isHidden && entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:.*/s, ':x') } : entry;
   return aclKeyOf(present) === aclKeyOf(former.map(asShown));

@@ -1,24 +1,25 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type MultiPart, multiPartBytes } from '../../clients/zookeeper/multi.js';
+import { passingChild } from '../../planner/restore/restore-plan.js';
 import { openAcl, parentPath } from '../storage/formats/transaction-format.js';
 import type { FullZnode } from '../storage/tree/read-znodes.js';
 import { exceededQuotas } from './check-quotas.js';
 import { ClientWrites } from './client-writes.js';
-import { partsOfWrite, passingChild, planBatches, workOfWrite } from './plan-batches.js';
+import { partsOfWrite, planBatches, sizeOfWork, workOfWrite } from './plan-batches.js';
 import { planChanges, type PresentZnode } from './plan-changes.js';
-import { wantedZnodes } from './wanted-znodes.js';
+import { type SourceZnode, wantedZnodes } from './wanted-znodes.js';
 
 const secret = [{ permissions: 31, scheme: 'digest', id: 'app:hash' }];
 const container = { kind: 'container' } as const;
 
-function znode(path: string, fields: Partial<FullZnode> = {}): FullZnode {
+function znode(path: string, fields: Partial<SourceZnode> = {}): SourceZnode {
   const life = { kind: 'persistent' } as const;
   return { path, value: Buffer.from(path), acl: openAcl, life, version: 0, counter: 0, ...fields };
 }
 
 function planOf(
-  source: readonly FullZnode[],
+  source: readonly SourceZnode[],
   existing: readonly FullZnode[],
   {
     from = '/a',
@@ -26,18 +27,35 @@ function planOf(
     overwrite = false,
     limit = 1000,
     bytes = 1e6,
-  }: Partial<{ from: string; to: string; overwrite: boolean; limit: number; bytes: number }> = {},
+    keptBytes = 1e9,
+  }: Partial<{
+    from: string;
+    to: string;
+    overwrite: boolean;
+    limit: number;
+    bytes: number;
+    keptBytes: number;
+  }> = {},
 ) {
   const now = [znode(''), ...existing];
   const present = new Map<string, PresentZnode>(
     now.map((one) => [
       one.path,
-      { ...one, kind: 'read', mzxid: 1n, isEphemeral: one.life.kind === 'ephemeral' },
+      {
+        ...one,
+        kind: 'read',
+        mzxid: 1n,
+        aclVersion: 0,
+        children: 0,
+        isEphemeral: one.life.kind === 'ephemeral',
+      },
     ]),
   );
   const wanted = wantedZnodes([znode(''), ...source], { from, to, reserved: ['/zookeeper', '/succession'] });
   const changes = planChanges(wanted, present, { overwrite, limit });
-  const { batches, tooLarge } = planBatches(changes.work, bytes);
+  const { tooLarge } = sizeOfWork(changes.work, bytes);
+  const batches =
+    tooLarge.length > 0 ? [] : planBatches(changes.work, { limitBytes: bytes, keptBytes }).batches;
   const transactions = batches.map((batch) =>
     batch.flatMap((write) => partsOfWrite(write, workOfWrite(changes.work, write))),
   );
@@ -65,9 +83,9 @@ function applied(
       const parent = at(parentPath(path));
       tree.set(parent.path, { ...parent, counter: parent.counter + 1 });
       tree.set(path, znode(path, { value: part.value, acl: part.acl, life: part.life }));
-    } else if (at(path).version !== part.version) expect.fail(`${path} has another version`);
+    } else if (![at(path).version, -1].includes(part.version)) expect.fail(`${path} has another version`);
     else if (part.kind === 'set')
-      tree.set(path, { ...at(path), value: part.value, version: part.version + 1 });
+      tree.set(path, { ...at(path), value: part.value, version: at(path).version + 1 });
     else if (path.endsWith(passingChild)) tree.delete(path);
     else expect.fail(`${path} is deleted`);
   }
@@ -134,15 +152,71 @@ test('--overwrite keeps the present values, and raises a version but never lower
 });
 
 test.each([
-  [openAcl, ['/a/9']],
-  [[...secret, { permissions: 16, scheme: 'ip', id: '127.0.0.1' }], ['/a/9']],
-  [[{ permissions: 31, scheme: 'digest', id: 'app:x' }], ['/a/9']],
-  [[...secret, { permissions: 2, scheme: 'world', id: 'anyone' }], []],
-])('--overwrite gives a value no further readers: %j', (acl, exposed) => {
+  [openAcl, 'first'],
+  [[...secret, { permissions: 16, scheme: 'ip', id: '127.0.0.1' }], 'first'],
+  [[{ permissions: 31, scheme: 'digest', id: 'app:x' }], 'refused'],
+  [[...secret, { permissions: 2, scheme: 'world', id: 'anyone' }], 'last'],
+])('--overwrite gives a value no further readers: %j', (acl, order) => {
   const plan = planOf(source, [znode('/a'), znode('/a/9', { acl, value: null })], { overwrite: true });
   // A hidden hash can be the same one. That is not enough to overwrite, and no reason to call the list different.
   const others = acl[0]?.id === 'app:x' ? [] : ['/a/9'];
-  expect([plan.exposed, plan.facts.otherAcls]).toEqual([exposed, others]);
+  const when = plan.work.find(({ path }) => path === '/a/9')?.aclChange?.when;
+  expect([plan.exposed.length > 0 ? 'refused' : when, plan.facts.overwrittenAcls]).toEqual([order, others]);
+});
+
+test('a znode with another access list is not equal, and the way back has only what was overwritten', () => {
+  const [former, now] = [
+    [znode('/a', { acl: secret }), znode('/a/b')],
+    [znode('/a'), znode('/a/b', { value: null })],
+  ];
+  expect(planOf(former, now).facts).toMatchObject({ equal: 0, otherAcls: ['/a'], overwrittenAcls: [] });
+  const { overwritten } = planOf(former, now, { overwrite: true });
+  expect(overwritten.map(({ only }) => only)).toEqual(['acl', 'value']);
+  const later = [znode('/a', { acl: secret, value: null }), znode('/a/b', { acl: secret })];
+  expect(planOf(overwritten, later, { overwrite: true }).facts).toMatchObject({
+    overwrites: ['/a/b'],
+    overwrittenAcls: ['/a'],
+  });
+});
+
+test('a znode that was created anew gets its counter, also without children', () => {
+  const { treeAfter, facts } = planOf([znode('/a', { counter: 50 })], [znode('/a', { counter: 2 })]);
+  expect([treeAfter().get('/a')?.counter, facts.equal]).toEqual([50, 0]);
+});
+
+test('what others have deleted returns only as a parent, but a copy has what was spared', () => {
+  const fates = {
+    '/a': 'taken',
+    '/a/b': 'removed',
+    '/a/c': 'taken',
+    '/a/d': 'spared',
+    '/a/d/e': 'spared',
+  } as const;
+  const former = Object.entries(fates).map(([path, fate]) => znode(path, { fate }));
+  const { facts, work } = planOf(former, []);
+  expect(work.map(({ path }) => path)).toEqual(['/a', '/a/b']);
+  expect(facts.deletedByOthers).toEqual([
+    { path: '/a/c', znodes: 1 },
+    { path: '/a/d', znodes: 2 },
+  ]);
+  expect(planOf(former, [], { to: '/x' }).work.map(({ path }) => path)).toEqual([
+    '/x',
+    '/x/b',
+    '/x/d',
+    '/x/d/e',
+  ]);
+});
+
+test.each([
+  ['a counter', [znode('/a', { counter: 20_000 })]],
+  ['a version', [znode('/a', { version: 60_000, value: Buffer.alloc(700) })]],
+  ['large values', paths.map((path) => znode(path, { value: Buffer.alloc(250_000) }))],
+])('500 transactions in a row fit the heap, with %s', (_, former) => {
+  const { transactions } = planOf(former, [], { limit: 1e6, keptBytes: 600_000 });
+  const sizes = transactions.map((parts) => parts.reduce((sum, part) => sum + multiPartBytes(part), 0));
+  const inRow = sizes.map((_size, from) => sizes.slice(from, from + 500).reduce((sum, size) => sum + size));
+  expect(Math.max(...inRow)).toBeLessThanOrEqual(600_000);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeGreaterThan(1_200_000);
 });
 
 test('the cheapest numbers are raised first, and the others are named', () => {

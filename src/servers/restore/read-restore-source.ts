@@ -2,6 +2,7 @@
 
 import type { Platform } from '../../engine/contract/platform.js';
 import { addressesIn } from '../../model/ensemble.js';
+import { firstOf } from '../../model/wording.js';
 import { recoverySourceWords } from '../../planner/recovery/recovery-wording.js';
 import type { Restore } from '../../planner/restore/restore.js';
 import { readHostState } from '../recovery/preflight/host-state.js';
@@ -12,14 +13,16 @@ import { forgetReadings, type ReadingHosts } from '../recovery/source/read-sourc
 import type { SourceRefused } from '../recovery/source/source-choices.js';
 import { partBytes } from '../storage/disk/disk-content.js';
 import { countingOpen, readingProgress } from '../storage/disk/read-disk.js';
-import { type FullZnode, readSubtree } from '../storage/tree/read-znodes.js';
+import { readDeleted } from '../storage/tree/read-deleted.js';
+import { readSubtree } from '../storage/tree/read-znodes.js';
 import { hasOverwrittenValues, loadOverwritten, RestoreFileError } from './restore-files.js';
 import { restoreRefusal } from './restore-refusal.js';
+import type { SourceZnode } from './wanted-znodes.js';
 
 export interface ReadRestoreSource {
   readonly kind: 'read';
   readonly source: Restore['source'];
-  readonly znodes: readonly FullZnode[];
+  readonly znodes: readonly SourceZnode[];
   readonly notes: readonly string[];
 }
 
@@ -66,14 +69,30 @@ export async function readRestoreSource(
     at,
     readingProgress(`${at.name}: read the znodes in`, partBytes(needed), hosts.say),
   );
-  const subtree = await readSubtree(open, needed, top);
+  const atCut = await readSubtree(open, needed, top);
+  const subtree =
+    atCut.kind === 'unknown'
+      ? atCut
+      : found.deletion === undefined
+        ? { ...atCut, removedTwice: [] }
+        : await readDeleted(at, atCut.znodes, top, found.deletion);
   if (subtree.kind === 'unknown')
     return restoreRefusal(
       `${recoverySourceWords(found.source)} can't be read: ${subtree.reason}`,
       [],
-      ['repeat the command'],
+      [
+        'path' in wanted
+          ? 'repeat the command'
+          : 'repeat the command, or name another member with --from-disk HOST',
+      ],
     );
-  const notes = [...found.notes, ...unread.map((line) => `The files of a member were not read. ${line}.`)];
+  const twice = subtree.removedTwice;
+  const ofTwice = `The deletion has removed these znodes twice, and they come back as they were the first time: ${firstOf(twice, 5)}.`;
+  const notes = [
+    ...found.notes,
+    ...(twice.length === 0 ? [] : [ofTwice]),
+    ...unread.map((line) => `The files of a member were not read. ${line}.`),
+  ];
   return { kind: 'read', source: found.source, znodes: subtree.znodes, notes };
 }
 

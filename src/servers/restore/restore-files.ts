@@ -8,13 +8,13 @@ import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
 import * as z from 'zod';
+import { firstEqual } from '../../model/first-equal.js';
 import { jsonIn } from '../../model/json-text.js';
-import { slicesOf } from '../../model/slices.js';
 import { type ClientWrite, clientWriteSchema } from '../../planner/restore/restore.js';
-import type { FullZnode } from '../storage/tree/read-znodes.js';
 import type { RunKey } from './check-rights.js';
 import type { Batch } from './plan-batches.js';
 import type { ZnodeWork } from './plan-changes.js';
+import type { SourceZnode } from './wanted-znodes.js';
 
 export function restoreFiles(folder: string) {
   return {
@@ -22,7 +22,7 @@ export function restoreFiles(folder: string) {
     writes: join(folder, 'restore-writes.jsonl'),
     /** What clients have written meanwhile. */
     clientWrites: join(folder, 'restore-clients.jsonl'),
-    /** The values from before `--overwrite`. It is a source for another restore. */
+    /** The values and access lists from before `--overwrite`. It is a source for another restore. */
     overwritten: join(folder, 'overwritten.jsonl'),
   };
 }
@@ -39,11 +39,14 @@ export interface RestoreWrites {
 /** `batch`: the first transaction that leaves the znode to the client. */
 export type NotedClientWrite = ClientWrite & { readonly batch: number };
 
+/** The first of each is written, and all are read. Version 11 has the changes of access lists. */
 const formats = {
-  writes: 'succession.restore-writes/10',
-  clientWrites: 'succession.restore-clients/10',
-  overwritten: 'succession.overwritten/10',
+  writes: ['succession.restore-writes/11', 'succession.restore-writes/10'],
+  clientWrites: ['succession.restore-clients/10'],
+  overwritten: ['succession.overwritten/11', 'succession.overwritten/10'],
 } as const;
+
+type Format = (typeof formats)[keyof typeof formats];
 
 const count = z.int().min(0);
 const znodeFields = {
@@ -58,7 +61,15 @@ const znodeFields = {
     z.object({ kind: z.literal('ttl'), ms: count }),
   ]),
 };
-const overwrittenSchema = z.object({ ...znodeFields, version: z.int32(), counter: z.int32() });
+const overwrittenSchema = z
+  .object({
+    ...znodeFields,
+    version: z.int32(),
+    counter: z.int32(),
+    /** What the run has overwritten. */
+    part: z.enum(['value', 'acl', 'both']).default('value'),
+  })
+  .transform(({ part, ...znode }): SourceZnode => (part === 'both' ? znode : { ...znode, only: part }));
 const writesLineSchema = z.discriminatedUnion('line', [
   z.object({ line: z.literal('key'), login: z.string(), id: z.string() }),
   z.object({
@@ -75,6 +86,7 @@ const writesLineSchema = z.discriminatedUnion('line', [
       .nullable(),
     sets: count,
     counts: count,
+    aclChange: z.object({ when: z.enum(['first', 'last']), version: z.int32() }).optional(),
   }),
   z.object({
     line: z.literal('batch'),
@@ -88,57 +100,105 @@ const writesLineSchema = z.discriminatedUnion('line', [
   }),
 ]);
 
-const withText = (znode: FullZnode | ZnodeWork): object => ({
+const withText = (znode: SourceZnode | ZnodeWork): object => ({
   ...znode,
   value: znode.value?.toString('base64') ?? null,
 });
 
-export function saveWrites(file: string, { key, work, batches }: RestoreWrites): Promise<void> {
-  const lines = [
-    ...(key === null ? [] : [() => ({ line: 'key', ...key })]),
-    ...work.map((one) => () => ({
-      line: 'znode',
-      ...withText(one),
-      present: one.present && { ...one.present, mzxid: String(one.present.mzxid) },
-    })),
-    ...batches.map((writes) => () => ({ line: 'batch', writes })),
-  ];
-  return saveLines(file, formats.writes, lines, (line) => line());
+/** `onSaved` gets the number of the lines so far, and of all. */
+export function saveWrites(
+  file: string,
+  { key, work, batches }: RestoreWrites,
+  onSaved?: (done: number, total: number) => void,
+): Promise<void> {
+  function* lines(): Generator<object> {
+    if (key !== null) yield { line: 'key', ...key };
+    for (const one of work)
+      yield {
+        line: 'znode',
+        ...withText(one),
+        present: one.present && { ...one.present, mzxid: String(one.present.mzxid) },
+      };
+    for (const writes of batches) yield { line: 'batch', writes };
+  }
+  return saveLines(
+    file,
+    formats.writes,
+    lines(),
+    Number(key !== null) + work.length + batches.length,
+    onSaved,
+  );
 }
 
 export async function loadWrites(file: string): Promise<RestoreWrites> {
-  const lines = await loadLines(file, formats.writes, writesLineSchema);
-  return {
-    key: lines.find((one) => one.line === 'key') ?? null,
-    work: lines.filter((one) => one.line === 'znode'),
-    batches: lines.flatMap((one) => (one.line === 'batch' ? [one.writes] : [])),
+  const writes: { key: RunKey | null; work: ZnodeWork[]; batches: Batch[] } = {
+    key: null,
+    work: [],
+    batches: [],
   };
+  const [aclOf, lifeOf] = [firstEqual<ZnodeWork['acl']>(), firstEqual<ZnodeWork['life']>()];
+  await forEachLine(file, formats.writes, writesLineSchema, (one) => {
+    if (one.line === 'key') writes.key = one;
+    else if (one.line === 'batch') writes.batches.push(one.writes);
+    else {
+      const { path, present, value, sets, counts, aclChange } = one;
+      writes.work.push({
+        path,
+        present,
+        value,
+        acl: aclOf(one.acl),
+        life: lifeOf(one.life),
+        sets,
+        counts,
+        aclChange,
+      });
+    }
+  });
+  return writes;
 }
 
 export function saveClientWrites(file: string, writes: readonly NotedClientWrite[]): Promise<void> {
-  return saveLines(file, formats.clientWrites, writes, (write) => write);
+  return saveLines(file, formats.clientWrites, writes, writes.length);
 }
 
-export function loadClientWrites(file: string): Promise<readonly NotedClientWrite[]> {
-  return loadLines(file, formats.clientWrites, clientWriteSchema.extend({ batch: count }));
+export async function loadClientWrites(file: string): Promise<readonly NotedClientWrite[]> {
+  const writes: NotedClientWrite[] = [];
+  await forEachLine(file, formats.clientWrites, clientWriteSchema.extend({ batch: count }), (one) =>
+    writes.push(one),
+  );
+  return writes;
 }
 
-export function saveOverwritten(file: string, znodes: readonly FullZnode[]): Promise<void> {
-  return saveLines(file, formats.overwritten, znodes, withText);
+export function saveOverwritten(file: string, znodes: readonly SourceZnode[]): Promise<void> {
+  function* lines(): Generator<object> {
+    for (const { only = 'both', ...znode } of znodes) yield { ...withText(znode), part: only };
+  }
+  return saveLines(file, formats.overwritten, lines(), znodes.length);
 }
 
-export function loadOverwritten(file: string): Promise<readonly FullZnode[]> {
+export function loadOverwritten(file: string): Promise<readonly SourceZnode[]> {
   return keptValuesIn(file, createReadStream(file));
 }
 
 /** `file` names the chunks in messages. */
-export function keptValuesIn(file: string, chunks: AsyncIterable<Buffer>): Promise<readonly FullZnode[]> {
-  return loadLines(file, formats.overwritten, overwrittenSchema, Readable.from(chunks));
+export async function keptValuesIn(
+  file: string,
+  chunks: AsyncIterable<Buffer>,
+): Promise<readonly SourceZnode[]> {
+  const znodes: SourceZnode[] = [];
+  await forEachLine(
+    file,
+    formats.overwritten,
+    overwrittenSchema,
+    (one) => znodes.push(one),
+    Readable.from(chunks),
+  );
+  return znodes;
 }
 
 /** False also if it can't be read. */
 export async function hasOverwrittenValues(file: string): Promise<boolean> {
-  const start = Buffer.from(`{"schema":"${formats.overwritten}"`);
+  const start = Buffer.from('{"schema":"succession.overwritten/');
   try {
     for await (const chunk of createReadStream(file, { start: 0, end: start.length - 1 }))
       return Buffer.isBuffer(chunk) && start.equals(chunk);
@@ -149,17 +209,25 @@ export async function hasOverwrittenValues(file: string): Promise<boolean> {
 }
 
 /** After a crash, the file is either the former one or the whole new one. */
-async function saveLines<Item>(
+async function saveLines(
   file: string,
-  schema: string,
-  items: readonly Item[],
-  lineOf: (item: Item) => object,
+  [schema]: Format,
+  lines: Iterable<object>,
+  total: number,
+  onSaved?: (done: number, total: number) => void,
 ): Promise<void> {
   const draft = await open(`${file}.new`, 'w', 0o600);
   try {
-    await draft.appendFile(`${JSON.stringify({ schema, lines: items.length })}\n`);
-    for (const some of slicesOf(items, 200))
-      await draft.appendFile(some.map((item) => `${JSON.stringify(lineOf(item))}\n`).join(''));
+    let [text, done] = [`${JSON.stringify({ schema, lines: total })}\n`, 0];
+    for (const line of lines) {
+      text += `${JSON.stringify(line)}\n`;
+      done += 1;
+      if (text.length < 65_536) continue;
+      await draft.appendFile(text);
+      text = '';
+      onSaved?.(done, total);
+    }
+    await draft.appendFile(text);
     await draft.sync();
   } finally {
     await draft.close();
@@ -174,29 +242,31 @@ async function saveLines<Item>(
 }
 
 /** Throws {@link RestoreFileError}. */
-async function loadLines<Line>(
+async function forEachLine<Line>(
   file: string,
-  schema: string,
+  schemas: Format,
   lineSchema: z.ZodType<Line>,
+  visit: (line: Line) => void,
   input: Readable = createReadStream(file),
-): Promise<readonly Line[]> {
-  const headSchema = z.object({ schema: z.literal(schema), lines: count });
-  const lines: Line[] = [];
+): Promise<void> {
+  const headSchema = z.object({ schema: z.enum(schemas), lines: count });
+  let lines = 0;
   let announced: number | undefined;
   try {
     for await (const text of createInterface({ input, crlfDelay: Infinity })) {
       const value = jsonIn(text);
       if (announced === undefined) announced = headSchema.parse(value).lines;
-      else lines.push(lineSchema.parse(value));
+      else {
+        visit(lineSchema.parse(value));
+        lines += 1;
+      }
     }
   } catch (error) {
-    const line = announced === undefined ? 1 : lines.length + 2;
+    const line = announced === undefined ? 1 : lines + 2;
     const isSystem = error instanceof Error && 'code' in error;
     throw new RestoreFileError(isSystem ? error.message : `${file} is damaged in line ${line}`);
   } finally {
     input.destroy();
   }
-  if (lines.length !== announced)
-    throw new RestoreFileError(`${file} is cut off after ${lines.length + 1} lines`);
-  return lines;
+  if (lines !== announced) throw new RestoreFileError(`${file} is cut off after ${lines + 1} lines`);
 }

@@ -9,6 +9,7 @@ import type { Address } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import { slicesOf } from '../../model/slices.js';
 import { pause } from '../../remote/pause.js';
+import { progressEveryMs } from '../storage/disk/read-disk.js';
 
 export interface ServingEnsemble {
   readonly reach: ClientReach;
@@ -44,15 +45,31 @@ export async function throughAnyMember<T>(
     } catch (error) {
       attempts += 1;
       const isLate = attempts > members.length && performance.now() - progressAtMs > patienceMs;
-      const isPassing = hasCode(error, 'CONNECTIONLOSS', 'SESSIONEXPIRED', 'SESSIONMOVED', 'THROTTLEDOP');
-      if (!isPassing || signal.aborted || attempts >= maxAttempts || isLate) throw error;
+      if (!isPassing(error) || signal.aborted || attempts >= maxAttempts || isLate) throw error;
       await pause(pauseMs, signal);
     }
   }
 }
 
+export function isPassing(error: unknown): boolean {
+  return hasCode(error, 'CONNECTIONLOSS', 'SESSIONEXPIRED', 'SESSIONMOVED', 'THROTTLEDOP');
+}
+
+/** Says every few seconds how far a long phase is. `words`: as in `compared 10 of 500 znodes`. */
+export function progressOf(
+  say: (text: string) => void,
+  words: (count: string) => string,
+): (done: number, total: number) => void {
+  let saidAtMs = performance.now();
+  return (done, total) => {
+    if (performance.now() - saidAtMs < progressEveryMs) return;
+    saidAtMs = performance.now();
+    say(words(`${done} of ${total}`));
+  };
+}
+
 /** A server stops reading from all clients while 1000 requests wait. */
-const requestsAtOnce = 200;
+export const requestsAtOnce = 200;
 
 export async function askForEach<Item, Answer>(
   items: readonly Item[],

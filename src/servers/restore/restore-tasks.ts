@@ -5,16 +5,20 @@ import { accessRemedy } from '../../clients/zookeeper/access-remedy.js';
 import { createNode, deleteNode } from '../../clients/zookeeper/client.js';
 import type { Connection } from '../../clients/zookeeper/connection.js';
 import { hasCode, ZooKeeperError } from '../../clients/zookeeper/error.js';
-import { spell } from '../../engine/contract/next-command.js';
+import type { Failure } from '../../engine/contract/failure.js';
+import { offer, spell } from '../../engine/contract/next-command.js';
 import { failed } from '../../engine/contract/outcome.js';
 import type { Outcome } from '../../engine/contract/platform.js';
 import type { RunTasks, Task, TaskContext } from '../../engine/contract/task.js';
 import type { TaskOutputs } from '../../engine/contract/task-data.js';
-import { countWords } from '../../model/wording.js';
+import { lockFolder } from '../../engine/lock/process-lock.js';
+import { countWords, formatList } from '../../model/wording.js';
 import type { Restore } from '../../planner/restore/restore.js';
+import type { ClusterClient } from '../host/cluster-spec.js';
 import { recoverCommandLine } from '../recovery/recovery-request.js';
 import { repeatableTask } from '../recovery/task-builders.js';
 import { ClientWrites } from './client-writes.js';
+import { outdateSnapshots } from './outdate-snapshots.js';
 import {
   loadClientWrites,
   loadOverwritten,
@@ -25,46 +29,85 @@ import {
   saveOverwritten,
   saveWrites,
 } from './restore-files.js';
-import { type ServingEnsemble, throughAnyMember } from './restore-session.js';
+import { removeLeftovers } from './restore-leftovers.js';
+import { progressOf, type ServingEnsemble, throughAnyMember } from './restore-session.js';
 import type { ReadyRestore } from './survey-restore.js';
-import { progressNode, removeKey, writeBatches } from './write-batches.js';
+import type { SourceZnode } from './wanted-znodes.js';
+import { type MembersInTrouble, whileWatching } from './watch-members.js';
+import { removeKey } from './write-acls.js';
+import { type BatchWriter, progressNode, writeBatches } from './write-batches.js';
 
 type Result = Outcome & { readonly outputs?: TaskOutputs };
 
-/** Call it before the journal begins. From then on, the run does not need its source. */
-export async function saveRestore(folder: string, { writes, overwritten }: ReadyRestore): Promise<void> {
+/** Call it before the journal begins. From then on, the run does not need its source. It leaves all files, or no folder. */
+export async function saveRestore(
+  folder: string,
+  { writes, overwritten }: ReadyRestore,
+  say: (text: string) => void,
+): Promise<void> {
   const files = restoreFiles(folder);
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  await saveWrites(files.writes, writes);
-  await saveClientWrites(files.clientWrites, []);
-  if (overwritten.length > 0) await saveOverwritten(files.overwritten, overwritten);
+  // Without it, another restore would take the folder for that of a killed process.
+  const lock = await lockFolder(folder);
+  try {
+    await saveWrites(
+      files.writes,
+      writes,
+      progressOf(say, (count) => `saved ${count} writes in the folder of the run`),
+    );
+    await saveClientWrites(files.clientWrites, []);
+    if (overwritten.length > 0) await saveOverwritten(files.overwritten, overwritten);
+  } catch (error) {
+    await rm(folder, { recursive: true, force: true });
+    throw error;
+  } finally {
+    if (lock.kind === 'locked') await lock.release();
+  }
+}
+
+/** `hosts`: only old releases need them, and only to list snapshots. */
+export interface RestoreServers extends Omit<ServingEnsemble, 'signal'> {
+  readonly hosts: Omit<ClusterClient, 'signal'>;
 }
 
 /** `folder`: that of the run. */
 export function restoreTasks(
-  servers: Omit<ServingEnsemble, 'signal'>,
+  { hosts, ...servers }: RestoreServers,
   restore: Restore,
   folder: string,
 ): RunTasks {
-  const task = (id: string, sentence: string, perform: (work: RestoreWork) => Promise<Result>): Task => ({
-    ...repeatableTask('restore-znodes', sentence, (context) => {
+  const task = (id: string, sentence: string, perform: (work: RestoreWork) => Promise<Result>): Task => {
+    let refusal: Failure | null = null;
+    const refuse = (failure: Failure): Outcome => {
+      refusal = failure;
+      return { kind: 'unknown', reason: failure.message, evidence: [], remedy: 'resume' };
+    };
+    const repeatable = repeatableTask('restore-znodes', sentence, (context) => {
+      const { signal } = context;
       const work = {
-        ensemble: { ...servers, signal: context.signal },
+        ensemble: { ...servers, signal },
+        hosts: { ...hosts, signal },
         restore,
-        files: restoreFiles(folder),
+        folder,
         context,
+        refuse,
       };
       return perform(work).catch((error: unknown) => outcomeOf(work, error));
-    }),
-    id,
-  });
+    });
+    const check: Task['check'] = async (context) =>
+      refusal === null ? repeatable.check(context) : { kind: 'refused', failure: refusal };
+    return { ...repeatable, id, check };
+  };
   const tasks = [
     task(
       'begin-restore',
       `count the transactions of the restore in ${progressNode(servers.reach)}`,
       beginRestore,
     ),
-    task('restore-znodes', `write the znodes of ${restore.to}`, writeZnodes),
+    {
+      ...task('restore-znodes', `write the znodes of ${restore.to}`, writeZnodes),
+      estimateMs: restore.load?.estimateMs ?? 1000,
+    },
     task('end-restore', 'remove that count, and the run’s copy of the values', endRestore),
   ];
   return { beforeRun: () => [], beforeStage: () => [], afterStage: () => [], afterRun: () => tasks };
@@ -72,19 +115,24 @@ export function restoreTasks(
 
 interface RestoreWork {
   readonly ensemble: ServingEnsemble;
+  readonly hosts: ClusterClient;
   readonly restore: Restore;
-  readonly files: ReturnType<typeof restoreFiles>;
+  readonly folder: string;
   readonly context: TaskContext;
+  /** Stops the run with a failure that has another code than the task. */
+  readonly refuse: (failure: Failure) => Outcome;
 }
 
-async function beginRestore({ ensemble, restore, files, context }: RestoreWork): Promise<Result> {
+async function beginRestore({ ensemble, restore, folder, context }: RestoreWork): Promise<Result> {
+  const files = restoreFiles(folder);
   const node = progressNode(ensemble.reach);
   await throughAnyMember(ensemble, null, async (connection) => {
-    // An abandoned restore leaves it.
+    // A restore that was abandoned on another machine leaves it.
     await deleteIfPresent(connection, node);
     await createNode(connection, node, Buffer.from(context.run), 'persistent');
   });
-  if (restore.overwrites.length === 0) return { kind: 'done', evidence: [] };
+  if (restore.overwrites.length + (restore.overwrittenAcls?.length ?? 0) === 0)
+    return { kind: 'done', evidence: [] };
   const restoreWayBack = recoverCommandLine({
     clusterFile: context.clusterFile,
     gone: [],
@@ -101,49 +149,101 @@ async function beginRestore({ ensemble, restore, files, context }: RestoreWork):
   };
 }
 
-async function writeZnodes({ ensemble, restore, files, context }: RestoreWork): Promise<Result> {
+async function writeZnodes({
+  ensemble,
+  hosts,
+  restore,
+  folder,
+  context,
+  refuse,
+}: RestoreWork): Promise<Result> {
+  const files = restoreFiles(folder);
   const writes = await loadWrites(files.writes);
   const clients = new ClientWrites(writes, await loadClientWrites(files.clientWrites));
-  const end = await throughAnyMember(ensemble, writes.key?.login ?? null, async (connection, onProgress) => {
-    const written = await writeBatches({
-      connection,
-      reach: ensemble.reach,
-      run: context.run,
-      writes,
-      clients,
-      saveClients: () => saveClientWrites(files.clientWrites, clients.all),
-      isPaused: context.pauseRequested,
-      onWritten: (done) => {
+  const end = await whileWatching(ensemble, ({ signal, keepUp }) =>
+    throughAnyMember({ ...ensemble, signal }, writes.key?.login ?? null, async (connection, onProgress) => {
+      const writer: BatchWriter = {
+        connection,
+        reach: ensemble.reach,
+        run: context.run,
+        writes,
+        clients,
+        saveClients: () => saveClientWrites(files.clientWrites, clients.all),
+        isPaused: context.pauseRequested,
+        membersKeepUp: keepUp,
+        onWritten: (done) => {
+          onProgress();
+          context.progress({
+            kind: 'count',
+            what: 'transactions written',
+            done,
+            total: writes.batches.length,
+          });
+        },
+      };
+      if ((await writeBatches(writer)) === 'paused') return 'paused';
+      await removeKey(connection, writes);
+      return outdateSnapshots(hosts, ensemble.members, writer, (members) => {
         onProgress();
-        context.progress({ kind: 'count', what: 'transactions written', done, total: writes.batches.length });
-      },
-    });
-    if (written === 'done') await removeKey(connection, writes);
-    return written;
-  });
-  if (end === 'paused')
+        context.progress({
+          kind: 'note',
+          text: `sending empty transactions, for a new snapshot on ${formatList(members)}`,
+        });
+      });
+    }),
+  );
+  if (end.kind === 'trouble') return refuse(troubleFailure(end, context.clusterFile));
+  if (end.result === 'paused')
     return { kind: 'unknown', reason: 'paused between two transactions', evidence: [], remedy: 'resume' };
-  const { created, overwritten, clientWrites } = clients.result();
+  const { created, values, acls, clientWrites } = clients.result();
   // The way back must not undo the write of a client that the run has left alone.
-  if (overwritten.size < restore.overwrites.length) {
-    const kept = await loadOverwritten(files.overwritten);
-    await saveOverwritten(
-      files.overwritten,
-      kept.filter(({ path }) => overwritten.has(path)),
-    );
+  if (values.size + acls.size < restore.overwrites.length + (restore.overwrittenAcls?.length ?? 0)) {
+    const kept = (await loadOverwritten(files.overwritten)).flatMap((znode): readonly SourceZnode[] => {
+      const [hasValue, hasAcl] = [values.has(znode.path), acls.has(znode.path)];
+      return hasValue || hasAcl
+        ? [{ ...znode, only: hasValue === hasAcl ? undefined : hasValue ? 'value' : 'acl' }]
+        : [];
+    });
+    await saveOverwritten(files.overwritten, kept);
   }
+  const members = { ...end.members, withUncheckedSnapshot: end.result };
   return {
     kind: 'done',
-    evidence: [`${countWords(created, 'znode')} created, ${overwritten.size} overwritten`],
-    outputs: { restored: { created, overwritten: overwritten.size, clientWrites } },
+    evidence: [`${countWords(created, 'znode')} created, ${values.size} overwritten`],
+    outputs: {
+      restored: { created, overwritten: values.size, overwrittenAcls: acls.size, clientWrites, members },
+    },
   };
 }
 
-async function endRestore({ ensemble, files }: RestoreWork): Promise<Result> {
-  await throughAnyMember(ensemble, null, (connection) =>
-    deleteIfPresent(connection, progressNode(ensemble.reach)),
-  );
-  for (const file of [files.writes, files.clientWrites]) await rm(file, { force: true });
+function troubleFailure({ troubles, serving }: MembersInTrouble, clusterFile: string): Failure {
+  const clauses = (['stopped', 'behind'] as const).flatMap((kind) => {
+    const members = troubles
+      .filter((one) => one.kind === kind)
+      .map(({ member }) => member)
+      .sort();
+    return members.length === 0
+      ? []
+      : [`${formatList(members)} ${kind === 'stopped' ? 'stopped serving' : 'fell behind'}`];
+  });
+  return {
+    code: 'member-lost-in-restore',
+    responsible: 'cluster',
+    message: `${clauses.join(', and ')} while the restore was writing`,
+    seen: [
+      ...troubles.map(({ member, reason }) => `${member}: ${reason}`),
+      serving.length === 0 ? 'no member has answered throughout' : `${formatList(serving)} still answered`,
+    ],
+    expected: 'each member keeps serving',
+    next: [
+      'the restore can be the cause, so find that before you resume. After an OutOfMemoryError, raise -Xmx on all members',
+    ],
+    commands: [offer({ kind: 'status' }, 'see which members serve now, and why not', clusterFile)],
+  };
+}
+
+async function endRestore({ ensemble, folder, context }: RestoreWork): Promise<Result> {
+  await removeLeftovers(ensemble, { run: context.run, path: folder }, null);
   return { kind: 'done', evidence: [] };
 }
 
@@ -153,10 +253,15 @@ async function deleteIfPresent(connection: Connection, path: string): Promise<vo
   });
 }
 
-function outcomeOf({ ensemble, context }: RestoreWork, error: unknown): Outcome {
+function outcomeOf({ ensemble, folder, context }: RestoreWork, error: unknown): Outcome {
   const anew = `end this run with \`${spell({ kind: 'abandon', run: context.run })}\`, and repeat the restore`;
   if (error instanceof RestoreFileError)
     return failed(error.message, `bring that file back. Otherwise ${anew}`);
+  if (error instanceof Error && 'syscall' in error)
+    return failed(
+      `the restore is unfinished, because the folder ${folder} on this machine can't be written: ${error.message}`,
+      'make room on that disk, or make the folder writable',
+    );
   if (!(error instanceof ZooKeeperError)) throw error;
   const remedies: Partial<Record<ZooKeeperError['code'], string>> = {
     NONODE: `the run can't tell what it has written, so ${anew}`,

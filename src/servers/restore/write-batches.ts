@@ -5,12 +5,12 @@
 // after a refused transaction, the servers also refuse those that were sent behind it.
 
 import { type ClientReach, ownNode } from '../../clients/zookeeper/access.js';
-import { readAclVersion, readVersion, replaceAcl, syncServer } from '../../clients/zookeeper/client.js';
+import { readVersion, syncServer } from '../../clients/zookeeper/client.js';
 import type { Connection } from '../../clients/zookeeper/connection.js';
-import { hasCode, ZooKeeperError } from '../../clients/zookeeper/error.js';
-import { type MultiEnd, type MultiPart, writeAtOnce } from '../../clients/zookeeper/multi.js';
+import { ZooKeeperError } from '../../clients/zookeeper/error.js';
+import { type MultiEnd, type MultiPart, multiPartBytes, writeAtOnce } from '../../clients/zookeeper/multi.js';
 import type { ClientWrite } from '../../planner/restore/restore.js';
-import { isKeyEntry } from './check-rights.js';
+import { changeAcls } from './write-acls.js';
 import type { ClientWrites } from './client-writes.js';
 import { type Batch, partsOfWrite, workOfWrite } from './plan-batches.js';
 import { readPresentZnode } from './read-present.js';
@@ -38,10 +38,12 @@ export interface BatchWriter {
   readonly saveClients: () => Promise<void>;
   readonly onWritten: (batches: number) => void;
   readonly isPaused: () => boolean;
+  /** Resolves when no member is behind. Rejects if one has stopped serving. */
+  readonly membersKeepUp: () => Promise<void>;
 }
 
-/** The servers apply one while the next is on its way. */
-const batchesInFlight = 2;
+/** The servers apply one transaction while the next ones are on their way. Other clients wait behind all of them. */
+const inFlight = { leastBatches: 2, mostBatches: 32, mostBytes: 64 * 1024 };
 
 /** Rejects with a `ZooKeeperError`. */
 export async function writeBatches(writer: BatchWriter): Promise<'done' | 'paused'> {
@@ -55,6 +57,7 @@ export async function writeBatches(writer: BatchWriter): Promise<'done' | 'pause
         write.kind === 'set' && (index === 0 || workOfWrite(writes.work, write).present !== null),
     );
   await noteClientWrites(writer, next, await findClientWrites(writer, sets));
+  if (next === 0) await noteClientWrites(writer, next, await changeAcls(writer, 'first'));
   for (; next < writes.batches.length; next = await writtenBatches(writer)) {
     if (writer.isPaused()) return 'paused';
     const refusal = await writeUntilRefused(writer, next);
@@ -72,26 +75,8 @@ export async function writeBatches(writer: BatchWriter): Promise<'done' | 'pause
       );
     await noteClientWrites(writer, batch, [cause, ...(await findClientWrites(writer, sent))]);
   }
+  await noteClientWrites(writer, next, await changeAcls(writer, 'last'));
   return 'done';
-}
-
-/** Gives each znode its access list without the run's key. Rejects with a `ZooKeeperError`. */
-export async function removeKey(connection: Connection, { key, work }: RestoreWrites): Promise<void> {
-  const removeFrom = async (path: string): Promise<void> => {
-    try {
-      const { acl, version } = await readAclVersion(connection, path);
-      const others = acl.filter((entry) => !isKeyEntry(entry, key));
-      if (others.length < acl.length) await replaceAcl(connection, path, others, version);
-    } catch (error) {
-      if (hasCode(error, 'BADVERSION')) return removeFrom(path);
-      // A list that refuses the key does not have it.
-      if (!hasCode(error, 'NONODE', 'NOAUTH')) throw error;
-    }
-  };
-  await askForEach(
-    work.filter(({ acl }) => acl.some((entry) => isKeyEntry(entry, key))),
-    ({ path }) => removeFrom(path),
-  );
 }
 
 async function writtenBatches({ connection, reach, run }: BatchWriter): Promise<number> {
@@ -104,27 +89,32 @@ async function writtenBatches({ connection, reach, run }: BatchWriter): Promise<
 
 /** Null: all are written, or the operator has asked for a pause. */
 async function writeUntilRefused(
-  { connection, reach, run, writes, clients, onWritten, isPaused }: BatchWriter,
+  { connection, reach, run, writes, clients, onWritten, isPaused, membersKeepUp }: BatchWriter,
   first: number,
 ): Promise<(Extract<MultiEnd, { readonly kind: 'refused' }> & { readonly batch: number }) | null> {
-  const flying: Promise<MultiEnd>[] = [];
+  const flying: { readonly sent: Promise<MultiEnd>; readonly bytes: number }[] = [];
+  const hasRoom = (): boolean =>
+    flying.length < inFlight.leastBatches ||
+    (flying.length < inFlight.mostBatches &&
+      flying.reduce((sum, { bytes }) => sum + bytes, 0) < inFlight.mostBytes);
   for (let [batch, next] = [first, first]; ; batch += 1) {
-    for (; next < writes.batches.length && flying.length < batchesInFlight && !isPaused(); next += 1) {
+    await membersKeepUp();
+    for (; next < writes.batches.length && hasRoom() && !isPaused(); next += 1) {
       const parts = clients
         .remaining(next)
         .flatMap((write) => partsOfWrite(write, workOfWrite(writes.work, write)));
       const sent = writeAtOnce(connection, [progressPart(reach, run, next), ...parts]);
       // After a refusal or a lost connection, nobody waits for the later ones.
       sent.catch(() => undefined);
-      flying.push(sent);
+      flying.push({ sent, bytes: parts.reduce((sum, part) => sum + multiPartBytes(part), 0) });
     }
-    const end = await flying.shift();
+    const end = await flying.shift()?.sent;
     if (end === undefined) return null;
     if (end.kind === 'done') onWritten(batch + 1);
     else if (end.index === 0 && end.code !== 'BADVERSION')
       throw new ZooKeeperError(end.code, `${progressNode(reach)}: ${end.code}`);
     else {
-      await Promise.all(flying);
+      await Promise.all(flying.map(({ sent }) => sent));
       return { ...end, batch };
     }
   }

@@ -8,7 +8,6 @@ import { createNode, readNode, readWholeNode, replaceAcl } from '../../../src/cl
 import { removeBelow } from '../../../src/clients/zookeeper/node-tree.js';
 import { listRuns, runFolder } from '../../../src/engine/journal/run-folder.js';
 import { planSchema } from '../../../src/planner/plan.js';
-import { openAcl } from '../../../src/servers/storage/formats/transaction-format.js';
 import { begin, beginKilled, run } from '../../support/commands/command.js';
 import { typeOffered } from '../../support/commands/offered.js';
 import { runKilled } from '../../support/commands/run-killed.js';
@@ -83,6 +82,8 @@ test(
     expect(report.tasks.find(({ id }) => id === 'restore-znodes')?.outputs.restored).toEqual({
       created: 5499,
       overwritten: 0,
+      overwrittenAcls: 0,
+      members: expect.objectContaining({ served: members }) as unknown,
       clientWrites: [
         { path: item(5990), kind: 'created' },
         { path: item(5991), kind: 'created' },
@@ -175,76 +176,75 @@ test(
   },
 );
 
+test('missing rights, a hard quota and reserved paths are refused before the first write', slow, async () => {
+  const lab = await restoreLab('3.8', ['enforceQuota=true', 'extendedTypesEnabled=false']);
+  const refusal = async (status: number, ...args: readonly string[]): Promise<string> => {
+    const end = await lab.command('restore', ...args, '--confirm', 'test');
+    expect(end.status, end.err).toBe(status);
+    expect(await listRuns(lab.home)).toEqual([]);
+    return end.err;
+  };
+  const quota = '/zookeeper/quota/full';
+  const children = times(5, (index) => `/full/${index}`);
+  await lab.commit(
+    [creation('/closed', '', readableAcl), creation('/closed/a'), creation('/secret', 'old', appAcl)],
+    [creation('/full'), ...children.map((path) => creation(path))],
+  );
+  const moment = `0x${((await lab.asApp((app) => readWholeNode(app, '/full'))).mzxid + 1n).toString(16)}`;
+  await lab.commit(
+    [deletion('/closed/a'), setting('/closed', 'new'), setting('/secret', 'new')],
+    children.map(deletion),
+  );
+  await lab.commit(
+    [creation(quota), creation(`${quota}/zookeeper_limits`, limits(4))],
+    [creation(`${quota}/zookeeper_stats`, 'count=0,bytes=0')],
+  );
+
+  const noRight = await refusal(5, '/closed', '--before', moment, '--overwrite');
+  expect(noRight).toContain('/closed: our login may not create children');
+  expect(noRight).toContain('/closed: our login may not set its value');
+  expect(await refusal(5, '/secret', '--before', moment, '--overwrite')).toContain('may not read them');
+  await lab.commit([creation('/closed-acl')], [creation('/closed-acl/mark')]);
+  const aclMoment = await lab.nextZxid();
+  await lab.asApp((app) => replaceAcl(app, '/closed-acl', readableAcl, -1));
+  expect(await refusal(5, '/closed-acl', '--before', aclMoment, '--overwrite')).toContain(
+    'may not set its access list',
+  );
+  await lab.asApp((app) => removeBelow(app, '/closed-acl'));
+  expect(await refusal(5, '/full')).toContain('it allows 4 znodes, and the restore needs 6');
+  expect(await refusal(5, '/absent', '--before', moment)).toContain('the source has no znode /absent');
+  expect(await refusal(5, '/', '--from-folder', mixedTreeFolder, '--to', '/copy')).toContain(
+    'it has a time to live',
+  );
+  for (const args of [['/zookeeper/quota'], ['/succession'], ['/full', '--to', '/zookeeper/x']])
+    expect(await refusal(2, ...args)).toContain('neither reads nor writes');
+  expect((await lab.namesOn('zk1', '/')).toSorted()).toEqual(['closed', 'full', 'secret', 'zookeeper']);
+  await lab.expectNodes(members, '/full', 0);
+
+  await lab.commit([setting(`${quota}/zookeeper_limits`, limits(6))]);
+  await lab.restore('/full');
+  await lab.expectNodes(members, '/full', 5);
+  const again = await lab.command('restore', '/full', '--before', moment);
+  expect([again.status, again.out]).toEqual([0, expect.stringContaining('There is nothing to write.')]);
+
+  // The refused transactions of the checks must not make the followers doubt their data, also under other writes.
+  await lab.commit(
+    [creation('/app', '', appAcl), creation('/app/a'), setting('/app/a', 'v')],
+    [deletion('/app/a'), deletion('/app')],
+  );
+  const restoring = { hasEnded: false };
+  const restored = lab.restore('/app').finally(() => (restoring.hasEnded = true));
+  await lab.asApp(async (other) => {
+    while (!restoring.hasEnded) await writeAtOnce(other, [setting('/full', 'busy')]);
+  });
+  expect((await restored).restore?.temporaryAcls).toBe(1);
+  expect(
+    (await Promise.all(members.map(lab.observe))).map(({ digestMismatches }) => digestMismatches),
+  ).toEqual([0, 0, 0]);
+});
+
 test(
-  'missing rights, a hard quota, a wider access list and reserved paths are refused before the first write',
-  slow,
-  async () => {
-    const lab = await restoreLab('3.8', ['enforceQuota=true', 'extendedTypesEnabled=false']);
-    const refusal = async (status: number, ...args: readonly string[]): Promise<string> => {
-      const end = await lab.command('restore', ...args, '--confirm', 'test');
-      expect(end.status, end.err).toBe(status);
-      expect(await listRuns(lab.home)).toEqual([]);
-      return end.err;
-    };
-    const quota = '/zookeeper/quota/full';
-    const children = times(5, (index) => `/full/${index}`);
-    await lab.commit(
-      [creation('/closed', '', readableAcl), creation('/closed/a'), creation('/secret', 'old', appAcl)],
-      [creation('/full'), ...children.map((path) => creation(path))],
-    );
-    const moment = `0x${((await lab.asApp((app) => readWholeNode(app, '/full'))).mzxid + 1n).toString(16)}`;
-    await lab.commit(
-      [deletion('/closed/a'), setting('/closed', 'new'), setting('/secret', 'new')],
-      children.map(deletion),
-    );
-    await lab.commit(
-      [creation(quota), creation(`${quota}/zookeeper_limits`, limits(4))],
-      [creation(`${quota}/zookeeper_stats`, 'count=0,bytes=0')],
-    );
-
-    const noRight = await refusal(5, '/closed', '--before', moment, '--overwrite');
-    expect(noRight).toContain('/closed: our login may not create children');
-    expect(noRight).toContain('/closed: our login may not set its value');
-    expect(await refusal(5, '/secret', '--before', moment, '--overwrite')).toContain('may not read them');
-    await lab.asApp((app) => replaceAcl(app, '/secret', openAcl, -1));
-    expect(await refusal(5, '/secret', '--before', moment, '--overwrite')).toContain(
-      'could not read in the source',
-    );
-    expect(await refusal(5, '/full')).toContain('it allows 4 znodes, and the restore needs 6');
-    expect(await refusal(5, '/absent', '--before', moment)).toContain('the source has no znode /absent');
-    expect(await refusal(5, '/', '--from-folder', mixedTreeFolder, '--to', '/copy')).toContain(
-      'it has a time to live',
-    );
-    for (const args of [['/zookeeper/quota'], ['/succession'], ['/full', '--to', '/zookeeper/x']])
-      expect(await refusal(2, ...args)).toContain('neither reads nor writes');
-    expect((await lab.namesOn('zk1', '/')).toSorted()).toEqual(['closed', 'full', 'secret', 'zookeeper']);
-    await lab.expectNodes(members, '/full', 0);
-
-    await lab.commit([setting(`${quota}/zookeeper_limits`, limits(6))]);
-    await lab.restore('/full');
-    await lab.expectNodes(members, '/full', 5);
-    const again = await lab.command('restore', '/full', '--before', moment);
-    expect([again.status, again.out]).toEqual([0, expect.stringContaining('There is nothing to write.')]);
-
-    // The refused transactions of the checks must not make the followers doubt their data, also under other writes.
-    await lab.commit(
-      [creation('/app', '', appAcl), creation('/app/a'), setting('/app/a', 'v')],
-      [deletion('/app/a'), deletion('/app')],
-    );
-    const restoring = { hasEnded: false };
-    const restored = lab.restore('/app').finally(() => (restoring.hasEnded = true));
-    await lab.asApp(async (other) => {
-      while (!restoring.hasEnded) await writeAtOnce(other, [setting('/full', 'busy')]);
-    });
-    expect((await restored).restore?.temporaryAcls).toBe(1);
-    expect(
-      (await Promise.all(members.map(lab.observe))).map(({ digestMismatches }) => digestMismatches),
-    ).toEqual([0, 0, 0]);
-  },
-);
-
-test(
-  'on 3.4, the largest single transaction reaches all members, and a long restore outlasts Ctrl-C and a new leader',
+  'on 3.4, the largest single transaction reaches all members, and a long restore goes on after Ctrl-C and after the loss of the leader',
   slow,
   async () => {
     const lab = await restoreLab('3.4.14');
@@ -306,10 +306,19 @@ test(
     const second = begin(lab.home, ['resume', '-o', 'json']);
     await untilWritten(2);
     await lab.order('kill', leader);
-    expect(finishedReport(await second.end).tasks.at(1)?.outputs.restored).toEqual({
+    const stopped = await second.end;
+    expect([stopped.status, stopped.err]).toEqual([
+      4,
+      expect.stringMatching(/stopped serving while the restore/),
+    ]);
+    await lab.serving(...members.filter((member) => member !== leader));
+    expect(
+      finishedReport(await run(lab.home, 'resume', '-o', 'json')).tasks.at(1)?.outputs.restored,
+    ).toMatchObject({
       created: 2,
       overwritten: 0,
       clientWrites: [],
+      members: { unseen: [leader] },
     });
     await lab.start(leader);
     expect(await lab.loadedFrom(await lab.copyFiles(), '/copy')).toEqual(

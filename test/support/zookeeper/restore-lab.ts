@@ -65,6 +65,9 @@ export async function restoreLab(version: string, settings: readonly string[] = 
         for (const parts of transactions)
           expect(await writeAtOnce(connection, parts)).toEqual({ kind: 'done' });
       }),
+    /** For `--before`: the state that the ensemble has now. */
+    nextZxid: (): Promise<string> =>
+      asApp(async ({ session }) => `0x${(session.lastZxidSeen + 1n).toString(16)}`),
     /** A copy of the files of zk1. A server logs a transaction before it acknowledges it. */
     copyFiles: async (): Promise<string> => {
       const folder = await mkdtemp(join(lab.home, 'files-'));

@@ -9,6 +9,14 @@ import { type CheckedMember, restartRemedy } from '../../member/read-server.js';
 /** A node takes about this much of the heap besides its path and its data. */
 const bytesPerNode = 400;
 
+/** `snapshotBytes` counts if the server does not report the size of its data. */
+export function dataHeapBytes(
+  { dataBytes, nodeCount }: CheckedMember['service'],
+  snapshotBytes: number,
+): number {
+  return (dataBytes ?? snapshotBytes) + (nodeCount ?? 0) * bytesPerNode;
+}
+
 /**
  * A server also keeps its last 500 transactions, and needs room for a snapshot that it receives. With nodes of 1 MB,
  * a server with a heap of 256 MB has failed at 123 MB of data.
@@ -19,7 +27,7 @@ export function heapFindings({
   service,
   next,
 }: CheckedMember & Partial<Pick<ConfiguredMember, 'next'>>): readonly MemberFinding[] {
-  const usedBytes = (service.dataBytes ?? host.snapshotBytes) + (service.nodeCount ?? 0) * bytesPerNode;
+  const usedBytes = dataHeapBytes(service, host.snapshotBytes);
   const runningBytes = heapBytesOf(host.options, '-Xmx') ?? Infinity;
   const heapBytes = Math.min(runningBytes, heapBytesOf(next?.all ?? [], '-Xmx') ?? Infinity);
   if (3 * usedBytes <= heapBytes) return [];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chooseDeletion } from './choose-deletion.js';
-import type { SubtreeStep } from '../../storage/tree/group-deletions.js';
+import { deletionsIn, type SubtreeStep } from '../../storage/tree/group-deletions.js';
 
 /** A step is `SESSION KIND PATH`, a number is a pause in minutes, and `NAME:` marks the next step. */
 type Line = string | number | readonly Line[];
@@ -10,8 +10,7 @@ const times = (count: number, line: (index: number) => Line): Line =>
 const flat = (line: Line): readonly (string | number)[] =>
   typeof line === 'object' ? line.flatMap(flat) : [line];
 
-/** The mark of the chosen deletion, or the kind of the refusal with the marks of the candidates. */
-function outcome(lines: Line, isWholeHistory = true): string {
+function historyOf(lines: Line) {
   const steps: SubtreeStep[] = [];
   const marks = new Map<bigint, string>();
   let at = 0;
@@ -22,17 +21,26 @@ function outcome(lines: Line, isWholeHistory = true): string {
     else {
       const [session = '', kind, path = ''] = line.split(' ');
       const created =
-        kind === 'create' || kind === 'ephemeral' ? [{ path, isEphemeral: kind === 'ephemeral' }] : [];
+        kind === 'create' || kind === 'ephemeral' || kind === 'restore'
+          ? [{ path, isEphemeral: kind === 'ephemeral' }]
+          : [];
       steps.push({
         zxid,
         at: (at += 100),
         session: BigInt(session),
         created,
         deleted: kind === 'delete' ? [path] : [],
+        sign: kind === 'not-empty' || kind === 'restore' ? kind : undefined,
       });
     }
   }
-  const choice = chooseDeletion(steps, '/jobs', isWholeHistory);
+  return { steps, marks };
+}
+
+/** The mark of the chosen deletion, or the kind of the refusal with the marks of the candidates. */
+function outcome(lines: Line, isWholeHistory = true): string {
+  const { steps, marks } = historyOf(lines);
+  const choice = chooseDeletion(deletionsIn(steps, '/jobs'), isWholeHistory);
   if (choice.kind === 'none') return 'none';
   if (choice.kind === 'chosen')
     return marks.get(choice.deletion.first.zxid) ?? `step ${choice.deletion.first.zxid}`;
@@ -60,8 +68,29 @@ test.each<[string, Line]>([
     ['1 create /jobs', '5 delete /jobs', filled, mistake],
   ],
   [
-    'the same names were deleted and written before',
-    [filled, remove(40, 'job', 5), '5 delete /jobs', filled, mistake],
+    'the same names were deleted and written a day before',
+    [filled, remove(40, 'job', 5), '5 delete /jobs', day, filled, mistake, '2 delete /jobs'],
+  ],
+  [
+    'the same names were deleted and restored just before',
+    [
+      filled,
+      remove(40, 'job', 5),
+      '5 delete /jobs',
+      '6 restore /jobs',
+      times(40, (n) => `6 restore /jobs/job${n}`),
+      mistake,
+    ],
+  ],
+  [
+    'a consumer takes many items while it removes the top',
+    [
+      filled,
+      times(30, (n) => `3 create ${item(n)}`),
+      'mistake:',
+      times(40, (n) => [`2 delete /jobs/job${n}`, n < 30 ? `4 delete ${item(n)}` : []]),
+      '2 delete /jobs',
+    ],
   ],
   ['locks come and go for days', [filled, times(50, () => [lock, 60]), mistake, times(50, () => [lock, 60])]],
   ['a queue works before and after it', [filled, queue(0, 500), mistake, queue(500, 500)]],
@@ -141,8 +170,8 @@ test.each<[string, Line]>([
   ],
   ['it was stopped', [filled, 'mistake:', remove(15), lock]],
   [
-    'a second session completes it at once',
-    [filled, 'mistake:', remove(15), remove(25, 'other', 5), '5 delete /jobs'],
+    'it has met a new child, and a second session completes it',
+    [filled, 'mistake:', remove(15), '2 not-empty', remove(25, 'other', 5), '5 delete /jobs'],
   ],
   [
     'single jobs end before and after it',
@@ -192,6 +221,37 @@ test.each<[string, Line]>([
     'the session of a large one consumes a queue later',
     [filled, 'a:', remove(40), 5, 'b:', times(20, (n) => `2 delete ${item(n)}`)],
   ],
+  [
+    'a second session removes the rest at once',
+    [filled, 'b:', remove(15), 'a:', remove(25, 'other', 5), '5 delete /jobs'],
+  ],
+  [
+    'the skeleton that was written after it is deleted too',
+    [
+      filled,
+      'a:',
+      mistake.slice(1),
+      '2 delete /jobs',
+      '1 create /jobs',
+      create(2),
+      5,
+      'b:',
+      remove(2, 'job', 5),
+      '5 delete /jobs',
+    ],
+  ],
+  [
+    'all its names are written again, and deleted again',
+    [filled, 'b:', remove(40, 'job', 5), '5 delete /jobs', filled, 5, 'a:', remove(40), '2 delete /jobs'],
+  ],
+  [
+    'an application has removed far more than an operator',
+    [filled, create(200, 'part'), 5, 'b:', remove(3), day, 'a:', remove(200, 'part', 1)],
+  ],
+  [
+    'its own session writes in between',
+    [filled, create(3, 'b'), 5, 'b:', remove(3, 'b'), '2 set /jobs', 'a:', remove(40), '2 delete /jobs'],
+  ],
   ['two leaves are deleted', [filled, 'b:', '2 delete /jobs/job1', 5, 'a:', '5 delete /jobs/job2']],
   [
     'a consumer empties a long queue',
@@ -199,6 +259,35 @@ test.each<[string, Line]>([
   ],
 ])('the operator must choose if %s', (_, lines) => {
   expect(outcome(lines)).toBe('several a b');
+});
+
+const sizes = (lines: Line): readonly (readonly number[])[] =>
+  deletionsIn(historyOf(lines).steps, '/jobs').map(({ znodes, absent }) => [znodes, absent]);
+
+test('a deletion has all the young znodes that it has met, and none that another session has taken', () => {
+  const taken = ['4 delete /jobs/job38', '5 delete /jobs/job39'];
+  const race = [
+    filled,
+    remove(2),
+    create(50, 'new', 3),
+    taken,
+    remove(50, 'new'),
+    '2 delete /jobs/job2',
+    '2 delete /jobs',
+  ];
+  expect(sizes([race, '1 create /jobs'])).toEqual([
+    [54, 53],
+    [2, 2],
+  ]);
+});
+
+test('the largest of the usual clean-ups of an application is no mistake', () => {
+  const cleanUps = [2, 200, 3].map((count, n) => [
+    create(count, `part${n}-`),
+    5,
+    remove(count, `part${n}-`, 1),
+  ]);
+  expect(outcome([filled, cleanUps], false)).toBe('several');
 });
 
 test('routine does not stand in for a mistake that is older than the logs', () => {

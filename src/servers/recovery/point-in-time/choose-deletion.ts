@@ -3,28 +3,23 @@
 // A deletion is chosen only if it outweighs each other one. A wrong choice stops the ensemble and gives up good writes,
 // and a refusal costs one more command. So the doubtful cases are refused.
 
-import { type Deletion, deletionsIn, type SubtreeStep } from '../../storage/tree/group-deletions.js';
+import { type Deletion, maxDeletionPauseMs } from '../../storage/tree/group-deletions.js';
 
 export type DeletionChoice =
-  /** `others`: the further deletions that have lost a znode, the oldest first. */
+  /** `others`: all further deletions, the oldest first. */
   | { readonly kind: 'chosen'; readonly deletion: Deletion; readonly others: readonly Deletion[] }
   /** `several`: none outweighs the others. `only-routine`: none looks like a mistake. `candidates`: the likeliest first. */
   | { readonly kind: 'several' | 'only-routine'; readonly candidates: readonly Deletion[] }
   | { readonly kind: 'none' };
 
 /** Deletions within this time can be parts of one incident. */
-export const nearMs = 3_600_000;
+const nearMs = 3_600_000;
 /** By these factors, a mistake is larger than the deletions that do not count beside it. */
 const factorOverRoutine = 4;
 const factorOverLasting = 10;
 
-/** `steps`: the oldest first. `isWholeHistory`: they lack no transaction since the ensemble began. */
-export function chooseDeletion(
-  steps: readonly SubtreeStep[],
-  top: string,
-  isWholeHistory: boolean,
-): DeletionChoice {
-  const all = deletionsIn(steps, top);
+/** `all`: the oldest first. `isWholeHistory`: the search lacks no transaction since the ensemble began. */
+export function chooseDeletion(all: readonly Deletion[], isWholeHistory: boolean): DeletionChoice {
   if (all.length === 0) return { kind: 'none' };
   const losses = all.filter(({ lost }) => lost > 0);
   const ranked = losses.toReversed().toSorted((one, other) => weight(other) - weight(one));
@@ -36,11 +31,44 @@ export function chooseDeletion(
   const deletion = [likeliest, ranked.find(({ missing }) => missing > 0)].find(
     (one) => one !== undefined && losses.every((other) => other === one || outweighs(one, other)),
   );
-  if (deletion !== undefined)
-    return { kind: 'chosen', deletion, others: losses.filter((other) => other !== deletion) };
-  const candidates = ranked.filter((other) => other === likeliest || !outweighs(likeliest, other));
-  return { kind: 'several', candidates };
+  const first = deletion ?? likeliest;
+  const rivals = rivalsOf(first, all);
+  if (deletion !== undefined && rivals.length === 0)
+    return { kind: 'chosen', deletion, others: all.filter((other) => other !== deletion) };
+  const heavy = deletion === undefined ? ranked.filter((other) => !outweighs(likeliest, other)) : [];
+  const others = [...new Set([...heavy, ...rivals])].filter((other) => other !== first);
+  return {
+    kind: 'several',
+    candidates: [first, ...others.toSorted((one, other) => size(other) - size(one))],
+  };
 }
+
+const size = (deletion: Deletion): number =>
+  Math.max(weight(deletion), deletion.deletedAgain * factorOverRoutine);
+
+/** The deletions about which a careful person would ask, however much larger `one` is. */
+function rivalsOf(one: Deletion, all: readonly Deletion[]): readonly Deletion[] {
+  const others = all.filter((other) => other !== one && !other.isUndone);
+  const ownCleanUps = others.filter(
+    ({ first, isRoutine }) => first.session === one.first.session && !isRoutine,
+  );
+  // An application that cleans up all the time has a largest clean-up too.
+  if (!one.deletesTop && ownCleanUps.length > 1) return [...ownCleanUps, ...others.filter(isByOperator)];
+  return others.filter((other) => {
+    const isWhole = other.deletesTop && other.znodes > 1;
+    if (one.isByApplication && !one.deletesTop && isByOperator(other)) return true;
+    if (other.first.zxid > one.first.zxid) return isWhole;
+    const pauseMs = one.first.at - other.last.at;
+    // The later deletion can have removed only the skeleton that the application wrote after the earlier one.
+    if (isWhole || (other.deletedAgain > 1 && !other.isByApplication))
+      return other.znodes * (pauseMs > nearMs ? 1 : factorOverLasting) > one.znodes;
+    const canBeBeginning = one.deletesTop && other.first.session === one.first.session;
+    return canBeBeginning && pauseMs <= maxDeletionPauseMs && other.missing > 0 && !isSlight(other);
+  });
+}
+
+const isByOperator = ({ isRoutine, isByApplication, missing }: Deletion): boolean =>
+  !isRoutine && !isByApplication && missing > 0;
 
 const isSlight = ({ isRoutine, lost }: Deletion): boolean => isRoutine && lost < factorOverRoutine;
 const weight = ({ lost, isRoutine }: Deletion): number => (isRoutine ? lost : lost * factorOverRoutine);
@@ -52,6 +80,11 @@ function outweighs(one: Deletion, other: Deletion): boolean {
   const isUnrelated = isLongBefore || (other.isByApplication && other.first.session !== one.first.session);
   if (isEarlier && other.lost <= one.missing && (other.missing === 0 || (one.deletesTop && isUnrelated)))
     return true;
+  const isMeanwhile = other.first.zxid < one.last.zxid && other.last.zxid > one.first.zxid;
+  const isConsumer = other.isRoutine
+    ? other.first.session !== one.first.session
+    : isMeanwhile && other.isByApplication;
+  if (one.deletesTop && isConsumer && other.lost <= one.lost) return true;
   if (other.isRoutine && !one.isRoutine)
     return other.lost * factorOverRoutine <= one.lost || other.lost === 1;
   // The consumer of a queue sometimes takes several items at once.

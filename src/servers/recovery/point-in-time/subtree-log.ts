@@ -6,7 +6,7 @@
 import { type DiskFile, type DiskFiles, newestFirst } from '../../storage/disk/disk-files.js';
 import { ByteWindow } from '../../storage/formats/byte-window.js';
 import { forEachRecord, timedZxidIn, sessionIn, type TimedZxid } from '../../storage/formats/log-format.js';
-import { operationsIn } from '../../storage/formats/transaction-format.js';
+import { isRefusedAsNotEmpty, operationsIn } from '../../storage/formats/transaction-format.js';
 import { unknownBecause } from '../../storage/disk/read-disk.js';
 import { canFollow } from '../../storage/disk/transaction-chain.js';
 import type { SubtreeStep } from '../../storage/tree/group-deletions.js';
@@ -29,13 +29,16 @@ export interface UnreadDisk {
   readonly reason: string;
 }
 
-/** The search does not go on into older logs when it holds so many steps. */
-const maxSteps = 300_000;
+/** `ownNode`: the znode of Succession, below which each transaction of a restore writes first. */
+export interface SearchedPlace {
+  readonly top: string;
+  readonly ownNode: string;
+}
 
 /** Reads the newest log first, and no older one once `isEnough`. Of a further disk, it reads only the logs that can add something. */
 export async function readSubtreeLog(
   disks: readonly DiskFiles[],
-  top: string,
+  place: SearchedPlace,
   isEnough: (log: SubtreeLog) => boolean,
 ): Promise<SubtreeLog & { readonly unread: readonly UnreadDisk[] }> {
   let log: SubtreeLog = { steps: [], ranges: [] };
@@ -47,9 +50,9 @@ export async function readSubtreeLog(
       if (end !== undefined) {
         if (log.ranges.some(({ first, last }) => first.zxid <= file.zxid && end <= last)) continue;
         const isOlder = end <= (log.ranges[0]?.first.zxid ?? 0n);
-        if (isOlder && (log.steps.length > maxSteps || isEnough(log))) break;
+        if (isOlder && isEnough(log)) break;
       }
-      const further = await readLog(disk, file, top).catch(unknownBecause);
+      const further = await readLog(disk, file, place).catch(unknownBecause);
       if ('reason' in further) {
         unread.push({ name: disk.name, reason: further.reason });
         break;
@@ -79,17 +82,29 @@ function joined(known: SubtreeLog, further: SubtreeLog): SubtreeLog {
   return { steps, ranges };
 }
 
-async function readLog({ open }: DiskFiles, file: DiskFile, top: string): Promise<SubtreeLog> {
+/** One array for all steps, because a search can hold a million. */
+const none: readonly never[] = [];
+
+async function readLog(
+  { open }: DiskFiles,
+  file: DiskFile,
+  { top, ownNode }: SearchedPlace,
+): Promise<SubtreeLog> {
   const steps: SubtreeStep[] = [];
   const ranges: { readonly first: TimedZxid; last: bigint }[] = [];
   const below = top === '/' ? top : `${top}/`;
+  /** The sessions whose last step has only set values. More of these tell nothing new. */
+  const setting = new Set<bigint>();
   await forEachRecord(new ByteWindow(open(file, 'all')), (content) => {
     const mark = timedZxidIn(content);
     const range = ranges.at(-1);
     if (mark.zxid <= (range?.last ?? 0n)) return;
     if (range !== undefined && canFollow(range.last, mark.zxid)) range.last = mark.zxid;
     else ranges.push({ first: mark, last: mark.zxid });
-    const changes = operationsIn(content).filter(({ path }) => path === top || path.startsWith(below));
+    const [{ zxid, at }, operations] = [mark, operationsIn(content)];
+    if (operations.length === 0 && isRefusedAsNotEmpty(content))
+      steps.push({ zxid, at, session: sessionIn(content), created: none, deleted: none, sign: 'not-empty' });
+    const changes = operations.filter(({ path }) => path === top || path.startsWith(below));
     if (changes.length === 0) return;
     // A `multi` can create and delete one path several times. The last of these stays. A znode that it first creates
     // and last deletes was never there: a restore raises a counter in that way.
@@ -98,14 +113,21 @@ async function readLog({ open }: DiskFiles, file: DiskFile, top: string): Promis
     const lasting = [...new Map(ofNames.map((one) => [one.path, one])).values()].filter(
       ({ path, kind }) => kind === 'create' || firstKinds.get(path) === 'delete',
     );
+    const session = sessionIn(content);
+    if (lasting.length > 0) setting.delete(session);
+    else if (setting.has(session)) return;
+    else setting.add(session);
+    const created = lasting.flatMap((one) =>
+      one.kind === 'create' ? [{ path: one.path, isEphemeral: one.life === 'ephemeral' }] : [],
+    );
+    const deleted = lasting.filter(({ kind }) => kind === 'delete').map(({ path }) => path);
     steps.push({
-      zxid: mark.zxid,
-      at: mark.at,
-      session: sessionIn(content),
-      created: lasting.flatMap((one) =>
-        one.kind === 'create' ? [{ path: one.path, isEphemeral: one.life === 'ephemeral' }] : [],
-      ),
-      deleted: lasting.filter(({ kind }) => kind === 'delete').map(({ path }) => path),
+      zxid,
+      at,
+      session,
+      created: created.length === 0 ? none : created,
+      deleted: deleted.length === 0 ? none : deleted,
+      sign: operations[0]?.path.startsWith(`${ownNode}/`) === true ? 'restore' : undefined,
     });
   });
   return { steps, ranges };

@@ -6,6 +6,7 @@ import { openLocalBackup } from '../../backup/open/local-backup.js';
 import type { DiskFiles } from '../../storage/disk/disk-files.js';
 import { readDisk } from '../../storage/disk/read-disk.js';
 import { truncateDisk } from './truncate-disk.js';
+import { deletionNotes } from './deletion-wording.js';
 import { findDeletion } from './find-deletion.js';
 
 async function cut(files: Files, moment: PastMoment) {
@@ -17,8 +18,12 @@ async function cut(files: Files, moment: PastMoment) {
     ownNode: '/succession',
   };
   if (moment.kind !== 'deletion') return truncateDisk(disk, moment, options);
-  const place = await findDeletion([disk], moment.path);
-  return place.kind === 'found' ? truncateDisk(disk, { ...moment, place }, options) : place;
+  const choice = await findDeletion([disk], moment, options.ownNode);
+  if (choice.kind !== 'chosen') return choice;
+  const request = { clusterFile: 'c', gone: [], replacements: [], takesOver: [], overrides: [] };
+  const notes = deletionNotes({ ...request, source: { kind: 'best-disk' } }, moment.path, choice);
+  const place = { kind: 'found', zxid: choice.deletion.first.zxid, notes, doubt: choice.doubt } as const;
+  return truncateDisk(disk, { ...moment, place }, options);
 }
 
 const before = (zxid: number) => ({ kind: 'zxid', zxid: `0x${zxid.toString(16)}` }) as const;
@@ -176,7 +181,11 @@ test('the plan counts what is given up, names an earlier try, and has no value',
   };
   const result = await cut(files, deletion);
   expect(result).toMatchObject({
-    notes: [expect.stringContaining('removed 10 znodes'), expect.stringContaining('--before 0x2')],
+    notes: [
+      expect.stringContaining('removed 10 znodes'),
+      expect.stringContaining('back to transaction 0x1 '),
+      expect.stringContaining('--before 0x2'),
+    ],
     cut: {
       givenUpTransactions: 12,
       givenUpWrites: 11,
@@ -191,7 +200,7 @@ test('the plan counts what is given up, names an earlier try, and has no value',
 });
 
 test.each([
-  ['1 open', expect.stringContaining('begun earlier')],
+  ['1 open', expect.stringContaining('a part of this deletion')],
   ['2 open', null],
 ])('a deletion is in doubt if its session began before the logs: %s', async (first, doubt: unknown) => {
   const files = { 'snapshot.5': snapshotWith({ '/a': {} }), ...history(`${first}, 2 delete /a`, 6) };

@@ -150,7 +150,7 @@ function unknownToVersion(
 }
 
 /** What a server without data keeps in its heap. */
-const emptyServerBytes = 6 * 1024 ** 2;
+export const emptyServerBytes = 6 * 1024 ** 2;
 
 /** The least heap with which a server can load the tree. `regionBytes`: see {@link ServerHeap}. */
 export function leastHeapBytes({ heap }: Tree, version: string, regionBytes: number | null): number {
@@ -168,7 +168,7 @@ export function needsHeap({ heap }: Tree): boolean {
 }
 
 /** Real servers have failed with up to this multiple of the least heap, and a server needs room for its clients too. */
-const doubtfulFactor = 1.3;
+export const doubtfulFactor = 1.3;
 
 /** `heap`: null if it is not known. `isServing`: a quorum serves, so a doubt is enough for a fault. */
 export function heapProblems(

@@ -79,8 +79,8 @@ const flagsSchema = z.object({
 /** Without `-Xmx`, the heap depends on the version of Java and on the memory of the host or the container. Null: not known. Never throws. */
 export async function readHeap(
   hosts: ClusterClient,
-  { view }: TargetHost,
-  { options }: LoadSettings,
+  { view }: Pick<TargetHost, 'view'>,
+  { options }: Pick<LoadSettings, 'options'>,
 ): Promise<ServerHeap | null> {
   if (options.kind !== 'known') return null;
   const part = readHeapFile({ heap_options: heapOptions(options.all).join(' ') });

@@ -13,15 +13,16 @@ import { zxidText, type DiskFiles, sizeOf } from '../../storage/disk/disk-files.
 import { unknownBecause, readingProgress, countingOpen } from '../../storage/disk/read-disk.js';
 import { truncateDisk, type RecoveryTarget } from '../point-in-time/truncate-disk.js';
 import type { Deletion } from '../../storage/tree/group-deletions.js';
+import type { DeletionSteps } from '../../storage/tree/read-deleted.js';
 import {
+  deletionNotes,
   formatDeletion,
-  findDeletion,
-  type OpenDeletion,
   formatRemovedZnodes,
-} from '../point-in-time/find-deletion.js';
+  undoingCommand,
+} from '../point-in-time/deletion-wording.js';
+import { findDeletion, type SearchedDeletion } from '../point-in-time/find-deletion.js';
 import { formatSubtreeSize } from '../point-in-time/subtree-size.js';
 import { type ReadSource, readOnce, sourceFacts, type ReadingHosts } from './read-sources.js';
-import { recoverCommandLine } from '../recovery-request.js';
 import {
   diskOptions,
   type SourceSearch,
@@ -43,6 +44,8 @@ export interface FoundSource {
   readonly source: RecoverySource;
   readonly content: DiskContent & { readonly at: DiskFiles };
   readonly notes: readonly string[];
+  /** For a restore: the deletion that follows the cut. */
+  readonly deletion?: DeletionSteps;
 }
 
 /** Why each candidate can't give the moment, a line each. */
@@ -66,23 +69,26 @@ export async function findPointInTime(
     const found = await cutAt(before);
     return found.kind === 'found' ? found : momentNotFound(search, candidates, before, found.lines);
   }
-  const place = await findDeletion(
-    candidates.map(({ content }) => searchedDisk(hosts, content)),
-    before.path,
-  );
-  if (place.kind === 'miss') {
+  const { path } = before;
+  const disks = candidates.map(({ content }) => searchedDisk(hosts, content));
+  const choice = await findDeletion(disks, before, ownNodeOf(hosts));
+  if (choice.kind === 'miss') {
     const places = formatList(candidates.map((one) => recoverySourceWords(one.place)));
-    return momentNotFound(search, candidates, before, [`${places}: ${place.reason}`]);
+    return momentNotFound(search, candidates, before, [`${places}: ${choice.reason}`]);
   }
-  if (place.kind !== 'found') return deletionNotChosen(search, before.path, place, cutAt);
-  // No other candidate can remove this doubt: the search has read the logs of all.
-  const notes = compact([...place.notes, place.doubt ?? false]);
-  const found = await cutAt({ ...before, place: { ...place, notes, doubt: null } });
+  // No other candidate can remove a doubt: the search has read the logs of all.
+  if (choice.kind !== 'chosen' || (choice.doubt !== null && before.zxid === undefined))
+    return deletionNotChosen(search, path, choice, cutAt);
+  const { first, steps } = choice.deletion;
+  const notes = deletionNotes(search.request, path, choice);
+  const found = await cutAt({ ...before, place: { kind: 'found', zxid: first.zxid, notes, doubt: null } });
   if (found.kind !== 'found') return momentNotFound(search, candidates, before, [...notes, ...found.lines]);
   // The plan of a restore has better numbers.
-  if (search.request.subtree !== undefined) return found;
-  return { ...found, notes: [await sizeNote(before.path, found), ...found.notes] };
+  if (search.request.subtree !== undefined) return { ...found, deletion: { path, steps } };
+  return { ...found, notes: [await sizeNote(path, found), ...found.notes] };
 }
+
+const ownNodeOf = ({ cluster }: ReadingHosts): string => ownNode({ node: cluster.security?.node });
 
 function searchedDisk({ say }: ReadingHosts, { at, files }: SourceCandidate['content']): DiskFiles {
   return { ...at, open: countingOpen(at, readingProgress(`${at.name}: searched`, sizeOf(files), say)) };
@@ -97,7 +103,7 @@ async function cutBestCandidate(
 ): Promise<CutSource | Misses> {
   const options = {
     acceptsDamage: search.request.overrides.includes('--allow-damaged-source'),
-    ownNode: ownNode({ node: hosts.cluster.security?.node }),
+    ownNode: ownNodeOf(hosts),
     read: (part: DiskFiles) => readOnce(part, hosts.say),
   };
   const [lesser, lines]: [CutSource[], string[]] = [[], []];
@@ -147,10 +153,11 @@ const byTime = (one: Deletion, other: Deletion): number => Number(one.first.zxid
 async function deletionNotChosen(
   search: SourceSearch,
   path: string,
-  { kind, candidates, limits }: OpenDeletion,
+  choice: SearchedDeletion,
   cutAt: (wanted: RecoveryTarget) => Promise<CutSource | Misses>,
 ): Promise<SourceRefused> {
   const { request } = search;
+  const candidates = choice.kind === 'chosen' ? [choice.deletion] : choice.candidates;
   // A mistake in many small parts begins with the earliest one.
   const shown = new Set([
     ...candidates.slice(0, shownDeletions - 1),
@@ -165,27 +172,31 @@ async function deletionNotChosen(
     seen.push(found.kind === 'found' ? words : `${words}. It can't be undone from ${found.lines.join('; ')}`);
     if (found.kind === 'found')
       commands.push({
-        command: recoverCommandLine({ ...request, source: { ...request.source, before } }),
-        purpose: `go back to before the deletion of ${formatRemovedZnodes(deletion)}`,
+        command: undoingCommand(request, path, deletion),
+        purpose: `${request.subtree === undefined ? 'go back to before' : 'undo'} the deletion of ${formatRemovedZnodes(deletion)}`,
       });
   }
   const further = candidates.length - shown.size;
   const message =
-    kind === 'several'
-      ? `${candidates.length} deletions in ${path} can be the mistake, so you must choose one`
-      : `the deletions in ${path} look like routine: they removed only locks, items of a queue, or ephemeral or expired znodes`;
+    choice.kind === 'chosen'
+      ? `the deletion in ${path} is not certain: ${choice.doubt}`
+      : choice.kind === 'several'
+        ? `${candidates.length} deletions in ${path} can be the mistake, so you must choose one`
+        : `the deletions in ${path} look like routine: they removed only locks, items of a queue, or ephemeral or expired znodes`;
   const next = compact([
     commands.length > 1 &&
-      `a command also undoes all later deletions${request.subtree === undefined ? ', and gives up all later writes' : ' in that subtree'}`,
+      (request.subtree === undefined
+        ? 'a command also undoes all later deletions, and gives up all later writes'
+        : 'a command undoes one deletion. If a znode exists by then, a further one leaves it as it is'),
     'if you know when the mistake began, use --before TIME. If you know a deeper path that it has removed, name that path',
-    limits.length > 0 && olderArchive,
+    !choice.isWholeHistory && olderArchive,
   ]);
   const { failure } = sourceRefusal(search, message, next, commands);
   return {
     kind: 'refused',
     failure: {
       ...failure,
-      seen: compact([...seen, further > 0 && countWords(further, 'further deletion'), ...limits]),
+      seen: compact([...seen, further > 0 && countWords(further, 'further deletion'), ...choice.searched]),
       expected: 'one deletion that has removed the missing znodes',
     },
   };

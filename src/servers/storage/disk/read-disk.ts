@@ -118,7 +118,7 @@ export function countingOpen({ open }: DiskFiles, onBytes: (bytes: number) => vo
   };
 }
 
-const progressEveryMs = 2000;
+export const progressEveryMs = 2000;
 
 /** Sums up the bytes that it gets, and says `zk1: checked 120 MB of 800 MB`. */
 export function readingProgress(

@@ -108,6 +108,30 @@ export function operationsIn(content: Buffer): readonly Operation[] {
   }
 }
 
+/** `KeeperException.Code`. */
+const notEmpty = -111;
+
+/** Whether the servers have refused to delete a znode, because it has children. */
+export function isRefusedAsNotEmpty(content: Buffer): boolean {
+  const type = transactionType(content);
+  if (type !== transactionTypes.error && type !== transactionTypes.multi) return false;
+  const body = new Fields(content.subarray(transactionHeaderBytes));
+  try {
+    const parts = type === transactionTypes.multi ? partsOf(body) : [[type, body] as const];
+    return parts.some(([one, fields]) => one === transactionTypes.error && fields.int() === notEmpty);
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
+}
+
+/** The type and the fields of each part of a `multi`. */
+function partsOf(body: Fields): readonly (readonly [number, Fields])[] {
+  const parts: (readonly [number, Fields])[] = [];
+  for (let left = body.int(); left > 0; left -= 1) parts.push([body.int(), new Fields(body.buffer())]);
+  return parts;
+}
+
 function operationsOf(type: number, body: Fields): readonly Operation[] {
   switch (type) {
     case transactionTypes.create:
@@ -133,8 +157,7 @@ function operationsOf(type: number, body: Fields): readonly Operation[] {
     case transactionTypes.setAcl:
       return [{ kind: 'setAcl', type, path: body.path(), acl: body.acl(), version: body.int() }];
     case transactionTypes.multi: {
-      const parts: (readonly [number, Fields])[] = [];
-      for (let left = body.int(); left > 0; left -= 1) parts.push([body.int(), new Fields(body.buffer())]);
+      const parts = partsOf(body);
       const isRefused = parts.some(([one]) => one === transactionTypes.error);
       return isRefused ? [] : parts.flatMap((part) => operationsOf(...part));
     }

@@ -88,7 +88,7 @@ export async function readSubtree(
   const znodes: FullZnode[] = [];
   const end = await readZnodes(open, needed, {
     wants: (path) => isInSubtree(path, top) || isInSubtree(top, path),
-    keep: (data) => data && Buffer.from(data),
+    keep: copyOfValue,
     visit: (znode) => znodes.push(znode),
   });
   return end.kind === 'read' ? { ...end, znodes } : end;
@@ -115,11 +115,13 @@ async function forEachRecordIn(
 
 type Fields<Value> = { -readonly [Key in keyof FullZnode]: FullZnode<Value>[Key] };
 
-/** `changed`: the logs change these fields of a znode of the snapshot. `session`: the one that has created the znode. */
-type Logged<Value> =
-  | { readonly kind: 'created'; readonly fields: Fields<Value>; readonly session: bigint }
+type Write<Value, Creation = unknown> =
+  | ({ readonly kind: 'created'; readonly fields: Fields<Value> } & Creation)
   | { readonly kind: 'changed'; readonly fields: Partial<Fields<Value>> }
   | { readonly kind: 'deleted' };
+
+/** `changed`: the logs change these fields of a znode of the snapshot. `session`: the one that has created the znode. */
+type Logged<Value> = Write<Value, { readonly session: bigint }>;
 
 const deleted = { kind: 'deleted' } as const;
 const lives = {
@@ -133,8 +135,7 @@ class ZnodeReplay<Value> {
   readonly #query: ZnodeQuery<Value>;
   readonly #logged = new Map<string, Logged<Value>>();
   readonly #closed = new Set<bigint>();
-  /** By their bytes. */
-  readonly #acls = new Map<string, readonly AclEntry[]>();
+  readonly #aclOf = sharedAcls();
   #zxid: bigint;
 
   /** `start`: the zxid in the name of the snapshot. */
@@ -184,26 +185,9 @@ class ZnodeReplay<Value> {
   }
 
   #apply(operation: Operation, session: bigint): void {
-    const { path } = operation;
-    switch (operation.kind) {
-      case 'create': {
-        const value = this.#query.keep(operation.isNull ? null : operation.data);
-        const life: ZnodeLife =
-          typeof operation.life === 'bigint'
-            ? { kind: 'ttl', ms: Number(operation.life) }
-            : lives[operation.life];
-        const fields = { path, value, acl: this.#aclOf(operation.acl), life, version: 0, counter: 0 };
-        return void this.#logged.set(path, { kind: 'created', fields, session });
-      }
-      case 'delete':
-        return void this.#logged.set(path, deleted);
-      case 'setData': {
-        const value = this.#query.keep(operation.isNull ? null : operation.data);
-        return this.#change(path, { value, version: operation.version });
-      }
-      case 'setAcl':
-        return this.#change(path, { acl: this.#aclOf(operation.acl) });
-    }
+    const write = writeOf(operation, this.#query.keep, this.#aclOf);
+    if (write.kind === 'changed') this.#change(operation.path, write.fields);
+    else this.#logged.set(operation.path, write.kind === 'created' ? { ...write, session } : write);
   }
 
   #change(path: string, fields: Partial<Fields<Value>>): void {
@@ -211,14 +195,47 @@ class ZnodeReplay<Value> {
     if (logged === undefined) this.#logged.set(path, { kind: 'changed', fields });
     else if (logged.kind !== 'deleted') Object.assign(logged.fields, fields);
   }
+}
 
-  #aclOf(bytes: Buffer): readonly AclEntry[] {
-    const key = bytes.toString('latin1');
-    const acl = this.#acls.get(key) ?? aclIn(bytes);
-    this.#acls.set(key, acl);
-    return acl;
+/** What one operation does to its znode. */
+export function writeOf<Value>(
+  operation: Operation,
+  keep: ZnodeQuery<Value>['keep'],
+  aclOf: (bytes: Buffer) => readonly AclEntry[],
+): Write<Value> {
+  switch (operation.kind) {
+    case 'create': {
+      const { path, isNull, data, acl } = operation;
+      const life: ZnodeLife =
+        typeof operation.life === 'bigint'
+          ? { kind: 'ttl', ms: Number(operation.life) }
+          : lives[operation.life];
+      const value = keep(isNull ? null : data);
+      return { kind: 'created', fields: { path, value, acl: aclOf(acl), life, version: 0, counter: 0 } };
+    }
+    case 'delete':
+      return deleted;
+    case 'setData': {
+      const { isNull, data, version } = operation;
+      return { kind: 'changed', fields: { value: keep(isNull ? null : data), version } };
+    }
+    case 'setAcl':
+      return { kind: 'changed', fields: { acl: aclOf(operation.acl) } };
   }
 }
+
+/** Gives equal stored access lists the same array. */
+export function sharedAcls(): (bytes: Buffer) => readonly AclEntry[] {
+  const known = new Map<string, readonly AclEntry[]>();
+  return (bytes) => {
+    const key = bytes.toString('latin1');
+    const acl = known.get(key) ?? aclIn(bytes);
+    known.set(key, acl);
+    return acl;
+  };
+}
+
+export const copyOfValue = (data: Buffer | null): Buffer | null => data && Buffer.from(data);
 
 function lifeOf(owner: bigint): ZnodeLife {
   if (owner === 0n) return lives.persistent;

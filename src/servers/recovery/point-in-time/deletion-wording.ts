@@ -1,0 +1,62 @@
+// The deletions in a subtree in words, and the command that undoes each. Pure.
+
+import { compact } from '../../../model/compact.js';
+import { capital, countWords } from '../../../model/wording.js';
+import { zxidText } from '../../storage/disk/disk-files.js';
+import { formatTimedZxid } from '../../storage/disk/log-records.js';
+import type { Deletion } from '../../storage/tree/group-deletions.js';
+import { recoverCommandLine, type RecoveryRequest } from '../recovery-request.js';
+import type { SearchedDeletion } from './find-deletion.js';
+
+/** `began with 0x108 from …, and removed 40 znodes (first /jobs/1), of which 38 are still missing`. */
+export function formatDeletion(deletion: Deletion): string {
+  const { first, znodes, absent, sessions } = deletion;
+  const rest = absent === znodes ? '' : `, of which ${absent} ${absent === 1 ? 'is' : 'are'} still missing`;
+  const by = sessions === 1 ? '' : ` in ${sessions} sessions`;
+  return `began with ${formatTimedZxid(first)}, and removed ${formatRemovedZnodes(deletion)}${by}${rest}`;
+}
+
+export function formatRemovedZnodes({ znodes, path }: Deletion): string {
+  return `${countWords(znodes, 'znode')} (${znodes === 1 ? '' : 'first '}${path})`;
+}
+
+/** A restore undoes only this deletion in `path`. A recovery goes back to before it. */
+export function undoingCommand(request: RecoveryRequest, path: string, { first }: Deletion): string {
+  const zxid = zxidText(first.zxid);
+  const before =
+    request.subtree === undefined
+      ? ({ kind: 'zxid', zxid } as const)
+      : ({ kind: 'deletion', path, zxid } as const);
+  return recoverCommandLine({ ...request, source: { ...request.source, before } });
+}
+
+/** What an application removes in one go is worth a line from this size. */
+const largeZnodes = 10;
+const shownOthers = 10;
+
+function isLarge({ isRoutine, isByApplication, isUndone, missing, deletedAgain }: Deletion): boolean {
+  return !isUndone && missing + deletedAgain >= (isRoutine || isByApplication ? largeZnodes : 1);
+}
+
+/** The sentences for a plan: the chosen deletion, how far the search has reached, and the other large deletions. */
+export function deletionNotes(
+  request: RecoveryRequest,
+  path: string,
+  { deletion, others, searched, doubt }: Extract<SearchedDeletion, { readonly kind: 'chosen' }>,
+): readonly string[] {
+  const large = others.filter(isLarge).toSorted((one, other) => other.znodes - one.znodes);
+  const shown = new Set(large.slice(0, shownOthers));
+  const otherNote = (other: Deletion): string => {
+    const isEarlier = other.first.zxid < deletion.first.zxid;
+    const isUndoneToo = request.subtree === undefined && !isEarlier;
+    return `${isEarlier ? 'An earlier' : 'A later'} deletion is ${isUndoneToo ? 'undone too' : 'not undone'}. It ${formatDeletion(other)}. To ${isUndoneToo ? 'go back only that far' : 'undo it'}: \`${undoingCommand(request, path, other)}\``;
+  };
+  const further = large.slice(shownOthers);
+  return compact([
+    `The deletion ${deletion.deletesTop ? 'of' : 'below'} ${path} ${formatDeletion(deletion)}.`,
+    ...compact([...searched, doubt ?? false]).map((clause) => `${capital(clause)}.`),
+    ...others.filter((other) => shown.has(other)).map(otherNote),
+    further[0] !== undefined &&
+      `${countWords(further.length, 'further deletion')} removed up to ${countWords(further[0].znodes, 'znode')} each. A deeper path shows them.`,
+  ]);
+}
