@@ -47,6 +47,15 @@ export async function readSubtreeLog(
     const files = newestFirst(disk.listing.files, 'log');
     for (const [index, file] of files.entries()) {
       const end = files[index - 1]?.zxid;
+      // The newest log of a further disk adds only the transactions of the last seconds.
+      const newest = log.ranges.at(-1);
+      if (
+        end === undefined &&
+        newest !== undefined &&
+        newest.first.zxid <= file.zxid &&
+        file.zxid <= newest.last
+      )
+        continue;
       if (end !== undefined) {
         if (log.ranges.some(({ first, last }) => first.zxid <= file.zxid && end <= last)) continue;
         const isOlder = end <= (log.ranges[0]?.first.zxid ?? 0n);
