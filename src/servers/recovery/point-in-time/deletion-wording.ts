@@ -30,12 +30,14 @@ export function undoingCommand(request: RecoveryRequest, path: string, { first }
   return recoverCommandLine({ ...request, source: { ...request.source, before } });
 }
 
-/** What an application removes in one go is worth a line from this size. */
-const largeZnodes = 10;
 const shownOthers = 10;
 
-function isLarge({ isRoutine, isByApplication, isUndone, missing, deletedAgain }: Deletion): boolean {
-  return !isUndone && missing + deletedAgain >= (isRoutine || isByApplication ? largeZnodes : 1);
+const isUsual = ({ isRoutine, isByApplication }: Deletion): boolean => isRoutine || isByApplication;
+
+/** What an application removes in one go is large from a tenth of the chosen deletion: at least 10 znodes, and at most 100. */
+function isLarge(other: Deletion, chosen: Deletion): boolean {
+  const least = isUsual(other) ? Math.min(100, Math.max(10, chosen.znodes / 10)) : 1;
+  return !other.isUndone && other.missing + other.deletedAgain >= least;
 }
 
 /** The sentences for a plan: the chosen deletion, how far the search has reached, and the other large deletions. */
@@ -44,12 +46,14 @@ export function deletionNotes(
   path: string,
   { deletion, others, searched, doubt }: Extract<SearchedDeletion, { readonly kind: 'chosen' }>,
 ): readonly string[] {
-  const large = others.filter(isLarge).toSorted((one, other) => other.znodes - one.znodes);
+  const large = others
+    .filter((other) => isLarge(other, deletion))
+    .toSorted((one, other) => other.znodes - one.znodes);
   const shown = new Set(large.slice(0, shownOthers));
   const otherNote = (other: Deletion): string => {
     const isEarlier = other.first.zxid < deletion.first.zxid;
     const isUndoneToo = request.subtree === undefined && !isEarlier;
-    return `${isEarlier ? 'An earlier' : 'A later'} deletion is ${isUndoneToo ? 'undone too' : 'not undone'}. It ${formatDeletion(other)}. To ${isUndoneToo ? 'go back only that far' : 'undo it'}: \`${undoingCommand(request, path, other)}\``;
+    return `${isEarlier ? 'An earlier' : 'A later'} deletion is ${isUndoneToo ? 'undone too' : 'not undone'}. It ${formatDeletion(other)}. ${isUsual(other) ? 'That looks like the work of an application. ' : ''}${isUndoneToo ? 'To go back only that far' : 'If it is a mistake too'}: \`${undoingCommand(request, path, other)}\``;
   };
   const further = large.slice(shownOthers);
   return compact([
