@@ -1,3 +1,4 @@
+import { setFlagsFromString } from 'node:v8';
 import type { Command } from 'commander';
 import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import { invariant } from '../../model/invariant.js';
@@ -75,6 +76,8 @@ export function restoreCommand(program: Program): Command {
     )
     .note(`${interruptsHint} \`succession resume\` continues it.`)
     .action(async (path: string, options: RestoreCommandOptions, self: Command) => {
+      // Each phase holds all znodes. By default, V8 would keep the garbage of three phases.
+      setFlagsFromString('--heap-growing-percent=20');
       const context = program.context(self);
       const { terminal, palette } = context;
       const { operator, signal } = runOperator(context);

@@ -21,13 +21,22 @@ export async function readPresent(
   const read = async (connection: Connection, { path, value }: WantedZnode): Promise<void> => {
     if (path !== '' && !present.has(parentPath(path))) return;
     const now = await readPresentZnode(connection, path);
-    if (now?.kind === 'read')
+    if (now?.kind === 'read') {
+      // A copy by spreading takes twice the memory.
+      const { kind, version, counter, mzxid, isEphemeral, children, aclVersion } = now;
+      const [acl, kept] = [aclOf(now.acl), isSameValue(now.value, value) ? value : now.value];
       present.set(path, {
-        ...now,
-        acl: aclOf(now.acl),
-        value: isSameValue(now.value, value) ? value : now.value,
+        kind,
+        value: kept,
+        version,
+        counter,
+        mzxid,
+        isEphemeral,
+        children,
+        acl,
+        aclVersion,
       });
-    else if (now !== null) present.set(path, now);
+    } else if (now !== null) present.set(path, now);
   };
   await askThroughAnyMember(ensemble, levels, read, (done) => onRead(done, wanted.length));
   return present;

@@ -120,7 +120,7 @@ type Write<Value, Creation = unknown> =
   | { readonly kind: 'changed'; readonly fields: Partial<Fields<Value>> }
   | { readonly kind: 'deleted' };
 
-/** `changed`: the logs change these fields of a znode of the snapshot. `session`: the one that has created the znode. */
+/** `changed`: the logs change these fields of a znode of the snapshot. `session`: the owner of an ephemeral znode. */
 type Logged<Value> = Write<Value, { readonly session: bigint }>;
 
 const deleted = { kind: 'deleted' } as const;
@@ -178,6 +178,7 @@ class ZnodeReplay<Value> {
     for (const logged of this.#logged.values())
       if (logged.kind === 'created' && !this.#hasEnded(logged.fields.life, logged.session))
         this.#query.visit(logged.fields);
+    this.#logged.clear();
   }
 
   #hasEnded({ kind }: ZnodeLife, session: bigint): boolean {
@@ -187,7 +188,15 @@ class ZnodeReplay<Value> {
   #apply(operation: Operation, session: bigint): void {
     const write = writeOf(operation, this.#query.keep, this.#aclOf);
     if (write.kind === 'changed') this.#change(operation.path, write.fields);
-    else this.#logged.set(operation.path, write.kind === 'created' ? { ...write, session } : write);
+    else if (write.kind === 'deleted') this.#logged.set(operation.path, write);
+    else {
+      const { kind, fields } = write;
+      this.#logged.set(operation.path, {
+        kind,
+        fields,
+        session: fields.life.kind === 'ephemeral' ? session : 0n,
+      });
+    }
   }
 
   #change(path: string, fields: Partial<Fields<Value>>): void {
