@@ -2,6 +2,7 @@
 //
 // 1. 100,000 deleted znodes come back, beside a kazoo script that has their values. Another client writes meanwhile.
 // 2. The memory for a subtree of 100 znodes, with a tenth of the data and with all.
+// 3. The memory for 300,000 znodes.
 
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -34,6 +35,7 @@ export async function restoreTables(megabytes: number, rounds: number): Promise<
   return [
     await withBench((bench) => speedTable(bench, rounds)),
     await withBench((bench) => memoryTable(bench, megabytes)),
+    await withBench(largeSubtreeTable),
   ];
 }
 
@@ -103,6 +105,18 @@ async function memoryTable({ server, restore }: Bench, megabytes: number): Promi
   return rows;
 }
 
+async function largeSubtreeTable({ server, restore }: Bench): Promise<Table> {
+  const paths = pathsOf('/large', 3 * folders, each);
+  await commit(server, paths.map(creation), 100);
+  await commit(server, deletions(paths));
+  const { ms, peakMb } = await restore('/large');
+  await requireChildren(server, `/large/${3 * folders - 1}`, each);
+  return [
+    ['znodes', 'restore', 'memory'],
+    [String(paths.length), `${(ms / 1000).toFixed(1)} s`, `${Math.round(peakMb)} MB`],
+  ];
+}
+
 /** `gapMs`: the longest time between two acknowledged writes of another client. */
 interface Measured {
   readonly seconds: number;
@@ -149,10 +163,10 @@ function deletions(paths: readonly string[]): readonly MultiPart[] {
   return paths.toReversed().map((path) => ({ kind: 'delete', path, version: -1 }));
 }
 
-/** In transactions of 1,000 parts, as `deleteall` from ZooKeeper 3.6. */
-function commit(server: ServerReach, parts: readonly MultiPart[]): Promise<void> {
+/** By default in transactions of 1,000 parts, as `deleteall` from ZooKeeper 3.6. */
+function commit(server: ServerReach, parts: readonly MultiPart[], atOnce = 1000): Promise<void> {
   return withConnection(server, async (connection) => {
-    for (const some of slicesOf(parts, 1000)) {
+    for (const some of slicesOf(parts, atOnce)) {
       const end = await writeAtOnce(connection, some);
       if (end.kind !== 'done') throw new Error(`a transaction was refused: ${end.code}`);
     }

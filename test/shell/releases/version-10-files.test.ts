@@ -85,6 +85,7 @@ test('the stored restore of a subtree opens with its values, and the schemas of 
     null,
     'anew',
   ]);
+  expect((await loadOverwritten(files.overwritten)).every(({ only }) => only === 'value')).toBe(true);
   expect(await loadClientWrites(files.clientWrites)).toEqual([]);
   expect([
     acceptedBy('126289b4', 'plan', plan),
