@@ -140,6 +140,16 @@ async function abandonAndTell(
 /** Changes that stay on the cluster. */
 function leftovers(state: RunState | null): readonly string[] {
   if (state?.purpose !== 'apply') return [];
+  const { restore } = state.plan;
+  if (restore !== undefined)
+    return [
+      `  ${restore.to} can lack znodes, and have low counters and versions. Before its application starts, repeat the restore with --overwrite.`,
+      ...(restore.temporaryAcls === 0
+        ? []
+        : [
+            `  If its access lists refuse our login, first delete what this run has created, with the login of the application.`,
+          ]),
+    ];
   const open = state.tasks.find(
     ({ kind, place }) =>
       kind === 'configure' &&

@@ -54,7 +54,9 @@ export async function printOutcome(
       const folder = runFolder(context.home, outcome.run);
       printReport(
         context,
-        omitsFailure ? await reportOfRun(folder, { ...state, failure: null }) : outcome.report,
+        omitsFailure
+          ? { ...outcome.report, ...(await reportOfRun(folder, { ...state, failure: null })) }
+          : outcome.report,
       );
     }
     if (state.status === 'finished' && state.purpose === 'apply') context.say(...valuesToCommit(state));

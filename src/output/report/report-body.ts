@@ -87,6 +87,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     ...(state.undoes === null ? {} : { undoes: state.undoes }),
     ...(recovery === null ? {} : { recovery }),
     ...(planned.restore === undefined ? {} : { restore: planned.restore }),
+    ...(state.failure?.code === 'member-lost-in-restore' && { memberTrouble: state.failure.message }),
     program: begun?.version ?? '',
     ...(begun?.commit === undefined ? {} : { commit: begun.commit }),
     by: state.by,

@@ -162,6 +162,8 @@ export const reportSchema = z.object({
   recovery: recoverySchema.optional(),
   /** What the plan of a restore has said. The `outputs` of its tasks have the result. Absent: the run is no restore. */
   restore: restoreSchema.optional(),
+  /** Why a restore has stopped, if that is what happened to members. */
+  memberTrouble: z.string().optional(),
   /** Version of succession that started the run. */
   program: z.string(),
   /** The commit that this version was built from. Absent for a run of Succession 0.1.0. */

@@ -63,7 +63,11 @@ export function restoreDocument(
     sections: [
       ...named('Created', subtreeLines(missing), extent),
       ...withOtherValues('Overwritten', ', after their present values are kept', overwrites, extent),
-      ...named('Given their former access lists, after the present ones are kept', overwrittenAcls, extent),
+      ...named(
+        'Given their former access lists, after the present ones are kept. The way back needs a login with all rights in these lists',
+        overwrittenAcls,
+        extent,
+      ),
       ...leftSections(restore, extent),
       ...section('What it costs', list(transactions === 0 ? [] : loadSentences(restore))),
       ...section('What clients will see', list(transactions === 0 ? [] : clientSentences(restore))),
@@ -105,13 +109,17 @@ function loadSentences({ load, extraWrites }: Restore): readonly string[] {
 }
 
 function clientSentences({ transactions, extraWrites, temporaryAcls, load }: Restore): readonly string[] {
+  const raisesCounters = (load?.raisedCounters ?? 0) > 0;
   return compact([
     transactions === 1
       ? 'All writes are one transaction, so clients can read no part of it.'
       : `The writes take ${transactions} transactions, so watchers will see parts. Stop the application first if it reacts to a part.`,
+    raisesCounters &&
+      transactions > 1 &&
+      'Until the run has finished, a new sequential znode can get a number that was used before. So stop the clients that create such znodes.',
     extraWrites > 0 &&
       load !== undefined &&
-      `A recursive watcher gets ${countWords(load.events, 'event')}, among them those of ${passingChild}: the run creates and deletes that child to raise a counter.`,
+      `A recursive watcher gets ${countWords(load.events, 'event')}${raisesCounters ? `, among them those of ${passingChild}: the run creates and deletes that child to raise a counter` : ''}.`,
     'Times and zxids are new, so each time to live begins again.',
     temporaryAcls > 0 &&
       `Until all is written, the access lists of ${countWords(temporaryAcls, 'znode')} also have a login that only this run knows.`,

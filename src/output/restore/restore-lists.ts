@@ -51,7 +51,7 @@ export function leftSections(restore: Restore, extent: Extent): readonly Section
       otherAcls,
       extent,
     ),
-    ...named('Left, although the source lacks them', added, extent),
+    ...named('Not in this source, and left as they are', added, extent),
     ...named('Left, because our login may not read them', unread, extent),
     ...named(
       `Skipped, because they are ephemeral${path === to ? ': restart the clients that own them' : ''}`,

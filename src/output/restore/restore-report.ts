@@ -23,7 +23,11 @@ export function restoreFacts(report: RunReport, restore: Restore, toDo: Answer):
   const acls = restored?.overwrittenAcls ?? 0;
   const change: Answer =
     restored === undefined
-      ? { text: `${capital(status)}: not all znodes are written`, more: '', tone: 'warn' }
+      ? {
+          text: `${capital(status)}: not all znodes are written`,
+          more: 'Counters can still be low, so keep the clients stopped that create sequential znodes.',
+          tone: 'warn',
+        }
       : {
           text: `${restored.created} of ${countWords(restore.creates, 'missing znode')} created, ${restored.overwritten} overwritten${acls === 0 ? '' : `, ${countWords(acls, 'access list')} set`}`,
           more: `From ${restoreSourceWords(restore)}, in ${duration(tookMs)}${resumes === 0 ? '' : `; resumed ${countWords(resumes, 'time')}`}. Times and zxids are new.`,
@@ -33,19 +37,25 @@ export function restoreFacts(report: RunReport, restore: Restore, toDo: Answer):
     more: 'The run has left their writes as they are.',
     tone: 'warn',
   };
+  const low = restored?.lowNumbers?.length ?? 0;
+  const ofLow: Answer = {
+    text: `Clients have given ${countWords(low, 'sequential znode')} a number that was used before`,
+    more: 'A consumer can skip them, or take them for former items.',
+    tone: 'bad',
+  };
   return [
     { label: 'Change', ...change },
     { label: 'Service', ...serviceAnswer(report) },
-    ...(conflicts === 0 ? [] : [{ label: 'Data', ...clients }]),
+    ...(low > 0 ? [{ label: 'Data', ...ofLow }] : conflicts === 0 ? [] : [{ label: 'Data', ...clients }]),
     { label: 'To do', ...restoreToDo(report, restore, toDo) },
   ];
 }
 
 function serviceAnswer(report: RunReport): Answer {
-  const { failure, resumes, clusterFile } = report;
+  const { memberTrouble, resumes, clusterFile } = report;
   const { members } = restoreOutputs(report).restored ?? {};
-  if (failure?.code === 'member-lost-in-restore')
-    return { text: capital(failure.message), more: 'The run has written nothing since.', tone: 'bad' };
+  if (memberTrouble !== undefined)
+    return { text: memberTrouble, more: 'The run has written nothing since.', tone: 'bad' };
   if (members === undefined)
     return {
       text: 'Not recorded',
@@ -100,6 +110,7 @@ export function restoreSections(report: RunReport, restore: Restore, extent: Ext
   const { restored, restoreWayBack } = restoreOutputs(report);
   const byClients = (restored?.clientWrites ?? []).map(({ path, kind }) => `${path}: ${clientWords[kind]}`);
   return [
+    ...named('Created by clients while a counter was low', restored?.lowNumbers ?? [], extent),
     ...named('Written by clients meanwhile', byClients, extent),
     ...leftSections(restore, extent),
     ...leftoverSection(report, restore),
@@ -122,7 +133,9 @@ function leftoverSection({ status, run }: RunReport, { temporaryAcls }: Restore)
       : `, and the access lists of up to ${countWords(temporaryAcls, 'znode')} have its login`;
   return section(
     'Left by the unfinished run',
-    paragraph(`Its folder has the values of the znodes${ofAcls}. If you will not resume it, remove that:`),
+    paragraph(
+      `Its folder has the values of the znodes${ofAcls}. ${temporaryAcls === 0 ? '' : 'Without that login, no further restore can finish the subtree. '}If you will not resume it, remove that:`,
+    ),
     verbatim([spell({ kind: 'abandon', run })]),
   );
 }

@@ -51,7 +51,13 @@ export const restoreSchema = z.object({
    * `smallestHeapBytes` is null if no heap could be read. A plan with it has the schema `succession.plan/11`.
    */
   load: z
-    .object({ estimateMs: count, logBytes: count, events: count, smallestHeapBytes: count.nullable() })
+    .object({
+      estimateMs: count,
+      logBytes: count,
+      events: count,
+      raisedCounters: count,
+      smallestHeapBytes: count.nullable(),
+    })
     .optional(),
   /** The applications whose znodes the subtree has. */
   applications: z.array(applicationSchema).readonly().optional(),
@@ -72,6 +78,8 @@ export const restoredZnodesSchema = z.object({
   created: count,
   overwritten: count,
   overwrittenAcls: count.optional(),
+  /** Sequential znodes of clients whose numbers the source had given out already. */
+  lowNumbers: paths.optional(),
   clientWrites: z.array(clientWriteSchema).readonly(),
   /**
    * What the process that has finished the writes saw of the members. `waitedMs`: for those that had fallen behind.

@@ -27,6 +27,8 @@ export interface ZnodeWork {
   /** How often the run sets its value, and how often it creates and deletes a child. */
   readonly sets: number;
   readonly counts: number;
+  /** Its counter in the source. Absent in the files of 0.5.0. */
+  readonly counter?: number | undefined;
   /**
    * Set if a present znode gets `acl`, which no `multi` can write. That comes `first` if the present list would give
    * the value of the source further readers. `version`: that of the present list.
@@ -83,7 +85,7 @@ export function planChanges(
     } else if (now?.kind === 'unread') lists.unread.push(clientPath(path));
     else if (life.kind === 'ephemeral' || now?.isEphemeral === true) lists.ephemerals.push(clientPath(path));
     else if (now === undefined) {
-      const draft = { path, present: null, value, acl, life: lasting(life), sets: 0, counts: 0 };
+      const draft = { path, present: null, value, acl, life: lasting(life), sets: 0, counts: 0, counter };
       drafts.push(draft);
       raise(draft, 'version', 0, version);
       raise(draft, 'counter', children, counter);
@@ -131,7 +133,7 @@ interface Raise extends Omit<Restore['beyondLimit'][number], 'path'> {
 }
 
 function changeOfPresent(
-  { path, value, acl, life, version, only }: WantedZnode,
+  { path, value, acl, life, version, counter, only }: WantedZnode,
   now: Extract<PresentZnode, { readonly kind: 'read' }>,
   overwrite: boolean,
 ): { readonly draft: Draft; readonly hasOtherValue: boolean; readonly hasOtherAcl: boolean } {
@@ -146,6 +148,7 @@ function changeOfPresent(
     life: lasting(life),
     sets: Number(setsValue),
     counts: 0,
+    counter,
     aclChange: setsAcl
       ? { when: setsValue && !isAsStrict(now.acl, acl) ? 'first' : 'last', version: now.aclVersion }
       : undefined,

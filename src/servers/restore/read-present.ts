@@ -43,7 +43,7 @@ export async function readPresent(
 }
 
 /** A longer list of names could be too long for our client. */
-const maxListedChildren = 100_000;
+export const maxListedChildren = 100_000;
 
 /** The children of wanted znodes that the source lacks. Rejects with a `ZooKeeperError`. */
 export async function readAdded(

@@ -86,6 +86,7 @@ const writesLineSchema = z.discriminatedUnion('line', [
       .nullable(),
     sets: count,
     counts: count,
+    counter: z.number().optional(),
     aclChange: z.object({ when: z.enum(['first', 'last']), version: z.int32() }).optional(),
   }),
   z.object({
@@ -141,7 +142,7 @@ export async function loadWrites(file: string): Promise<RestoreWrites> {
     if (one.line === 'key') writes.key = one;
     else if (one.line === 'batch') writes.batches.push(one.writes);
     else {
-      const { path, present, value, sets, counts, aclChange } = one;
+      const { path, present, value, sets, counts, counter, aclChange } = one;
       writes.work.push({
         path,
         present,
@@ -150,6 +151,7 @@ export async function loadWrites(file: string): Promise<RestoreWrites> {
         life: lifeOf(one.life),
         sets,
         counts,
+        counter,
         aclChange,
       });
     }

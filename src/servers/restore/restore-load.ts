@@ -100,6 +100,7 @@ export function loadOf(
     estimateMs: Math.ceil(Math.max(writesMs(events), seconds * 1000)),
     logBytes: bytes + transactions * bytesPerTransaction,
     events,
+    raisedCounters: work.filter(({ counts }) => counts > 0).length,
     smallestHeapBytes: heaps.length === 0 ? null : Math.min(...heaps),
   };
 }

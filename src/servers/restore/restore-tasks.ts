@@ -6,7 +6,7 @@ import { createNode, deleteNode } from '../../clients/zookeeper/client.js';
 import type { Connection } from '../../clients/zookeeper/connection.js';
 import { hasCode, ZooKeeperError } from '../../clients/zookeeper/error.js';
 import type { Failure } from '../../engine/contract/failure.js';
-import { offer, spell } from '../../engine/contract/next-command.js';
+import { spell } from '../../engine/contract/next-command.js';
 import { failed } from '../../engine/contract/outcome.js';
 import type { Outcome } from '../../engine/contract/platform.js';
 import type { RunTasks, Task, TaskContext } from '../../engine/contract/task.js';
@@ -18,6 +18,7 @@ import type { ClusterClient } from '../host/cluster-spec.js';
 import { recoverCommandLine } from '../recovery/recovery-request.js';
 import { repeatableTask } from '../recovery/task-builders.js';
 import { ClientWrites } from './client-writes.js';
+import { findLowNumbers } from './find-low-numbers.js';
 import { outdateSnapshots } from './outdate-snapshots.js';
 import {
   loadClientWrites,
@@ -182,14 +183,16 @@ async function writeZnodes({
         },
       };
       if ((await writeBatches(writer)) === 'paused') return 'paused';
+      const lowNumbers = await findLowNumbers(connection, writes.work);
       await removeKey(connection, writes);
-      return outdateSnapshots(hosts, ensemble.members, writer, (members) => {
+      const unchecked = await outdateSnapshots(hosts, ensemble.members, writer, (members) => {
         onProgress();
         context.progress({
           kind: 'note',
           text: `sending empty transactions, for a new snapshot on ${formatList(members)}`,
         });
       });
+      return unchecked === 'paused' ? unchecked : { unchecked, lowNumbers };
     }),
   );
   if (end.kind === 'trouble') return refuse(troubleFailure(end, context.clusterFile));
@@ -206,12 +209,19 @@ async function writeZnodes({
     });
     await saveOverwritten(files.overwritten, kept);
   }
-  const members = { ...end.members, withUncheckedSnapshot: end.result };
+  const members = { ...end.members, withUncheckedSnapshot: end.result.unchecked };
   return {
     kind: 'done',
     evidence: [`${countWords(created, 'znode')} created, ${values.size} overwritten`],
     outputs: {
-      restored: { created, overwritten: values.size, overwrittenAcls: acls.size, clientWrites, members },
+      restored: {
+        created,
+        overwritten: values.size,
+        overwrittenAcls: acls.size,
+        clientWrites,
+        lowNumbers: end.result.lowNumbers,
+        members,
+      },
     },
   };
 }
@@ -236,9 +246,9 @@ function troubleFailure({ troubles, serving }: MembersInTrouble, clusterFile: st
     ],
     expected: 'each member keeps serving',
     next: [
+      `see which members serve now, and why not: ${spell({ kind: 'status' }, clusterFile)}`,
       'the restore can be the cause, so find that before you resume. After an OutOfMemoryError, raise -Xmx on all members',
     ],
-    commands: [offer({ kind: 'status' }, 'see which members serve now, and why not', clusterFile)],
   };
 }
 

@@ -4,7 +4,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { readStat, readWholeNode } from '../../../src/clients/zookeeper/client.js';
+import { createNode, readStat, readWholeNode } from '../../../src/clients/zookeeper/client.js';
 import { begin, run } from '../../support/commands/command.js';
 import { offeredIn } from '../../support/commands/offered.js';
 import { recordOf } from '../../support/zookeeper/data-files.js';
@@ -143,14 +143,19 @@ test(
 
     await lab.order('kill', follower);
     const stopped = await restoring.end;
-    expect([stopped.status, stopped.out]).toEqual([
+    expect([stopped.status, stopped.out], stopped.err).toEqual([
       4,
       expect.stringMatching(new RegExp(`Service +${follower} stopped serving`, 'i')),
     ]);
     expect((await lab.asApp((app) => readWholeNode(app, '/log'), leader)).counter).toBeLessThan(299_999);
+    const low = (
+      await lab.asApp((app) => createNode(app, '/log/item-', Buffer.alloc(0), 'ephemeral-sequential'), leader)
+    ).value.replace('item', 'entry');
     await lab.start(follower);
-    finishedReport(await run(lab.home, ...offeredIn(stopped.err, 'resume'), '-o', 'json'));
-    expect((await lab.asApp((app) => readWholeNode(app, '/log'))).counter).toBe(300_000);
+    await lab.commit([creation(low)]);
+    const report = finishedReport(await run(lab.home, ...offeredIn(stopped.err, 'resume'), '-o', 'json'));
+    expect(report.tasks.at(1)?.outputs.restored?.lowNumbers).toEqual([low]);
+    expect((await lab.asApp((app) => readWholeNode(app, '/log'))).counter).toBe(300_002);
   },
 );
 

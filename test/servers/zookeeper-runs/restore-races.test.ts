@@ -13,7 +13,7 @@ import { isSweep, sweepSeed } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
 import { offeredIn } from '../../support/commands/offered.js';
 import { finishedReport } from '../../support/zookeeper/lost-quorum.js';
-import { members, restoreLab } from '../../support/zookeeper/restore-lab.js';
+import { creation, deletion, members, restoreLab } from '../../support/zookeeper/restore-lab.js';
 
 const dumpSchema = z.record(z.string(), z.looseObject({ counter: z.int() }));
 const deletionsSchema = z.array(
@@ -81,4 +81,16 @@ test.for(['3.4.14', '3.8'])('seeded races on %s', { timeout: 1_200_000 }, async 
   }
   expect(Math.min(ends.chosen, ends.named), JSON.stringify(ends)).toBeGreaterThan(0);
   expect(ends.chosen).toBeGreaterThan(ends.refused);
+});
+
+test('a second restore brings no item back that was consumed after the first', async () => {
+  const lab = await restoreLab('3.8');
+  const items = Array.from({ length: 9 }, (_, index) => `/queue/item-000000000${index}`);
+  await lab.commit([creation('/queue'), ...items.map((path) => creation(path))]);
+  await lab.commit([...items, '/queue'].map(deletion));
+  await lab.restore('/queue');
+  await lab.commit(items.slice(0, 4).map(deletion));
+  const again = await lab.command('restore', '/queue', '--confirm', 'test');
+  expect([again.status, again.out], again.err).toEqual([0, expect.stringContaining('nothing to write')]);
+  await lab.expectNodes(members, '/queue', 5);
 });

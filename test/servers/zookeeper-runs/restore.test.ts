@@ -83,6 +83,7 @@ test(
       created: 5499,
       overwritten: 0,
       overwrittenAcls: 0,
+      lowNumbers: [],
       members: expect.objectContaining({ served: members }) as unknown,
       clientWrites: [
         { path: item(5990), kind: 'created' },

@@ -182,16 +182,6 @@ test.each<[string, Line]>([
     [filled, remove(30, 'old', 5), day, mistake, '2 delete /jobs'],
   ],
   ['the creator of the znodes makes it at once', [filled, 'mistake:', remove(40, 'job', 1), lock]],
-  [
-    'it empties a queue',
-    [
-      queue(0, 50),
-      times(40, (n) => `3 create ${item(50 + n)}`),
-      'mistake:',
-      times(40, (n) => `2 delete ${item(50 + n)}`),
-      queue(90, 50),
-    ],
-  ],
 ])('the mistake is chosen if %s', (_, lines) => {
   expect(outcome(lines)).toBe('mistake');
   expect(outcome(lines, false)).toBe('mistake');
@@ -252,6 +242,27 @@ test.each<[string, Line]>([
     'its own session writes in between',
     [filled, create(3, 'b'), 5, 'b:', remove(3, 'b'), '2 set /jobs', 'a:', remove(40), '2 delete /jobs'],
   ],
+  [
+    'a small one follows a clean-up at once',
+    [filled, create(3, 'b'), 'a:', remove(40), 'b:', remove(3, 'b', 5)],
+  ],
+  [
+    'a consumer has taken far more before it',
+    [filled, 'b:', times(900, (n) => `4 delete ${item(n)}`), 'a:', remove(3)],
+  ],
+  [
+    'a person types two commands into one shell',
+    [
+      filled,
+      'b:',
+      remove(2, 'old/'),
+      '2 delete /jobs/old',
+      0.1,
+      'a:',
+      remove(40, 'live/'),
+      '2 delete /jobs/live',
+    ],
+  ],
   ['two leaves are deleted', [filled, 'b:', '2 delete /jobs/job1', 5, 'a:', '5 delete /jobs/job2']],
   [
     'a consumer empties a long queue',
@@ -297,6 +308,14 @@ test('routine does not stand in for a mistake that is older than the logs', () =
   expect(outcome(['1 ephemeral /jobs/e', 'e:', '1 delete /jobs/e'])).toBe('only-routine e');
   const batch = [times(8, (n) => `3 create ${item(50 + n)}`), times(8, (n) => `4 delete ${item(50 + n)}`)];
   expect(outcome([queue(0, 50), 5, batch], false)).toBe('several');
+  // It can be a consumer that has caught up.
+  const emptied = [
+    times(40, (n) => `3 create ${item(50 + n)}`),
+    'all:',
+    times(40, (n) => `2 delete ${item(50 + n)}`),
+  ];
+  expect(outcome([queue(0, 50), emptied, queue(90, 50)])).toBe('only-routine all');
+  expect([outcome(emptied, false), outcome(emptied)]).toEqual(['only-routine all', 'all']);
   expect(outcome(filled, false)).toBe('none');
 });
 

@@ -3,6 +3,7 @@
 // A deletion is chosen only if it outweighs each other one. A wrong choice stops the ensemble and gives up good writes,
 // and a refusal costs one more command. So the doubtful cases are refused.
 
+import { hasSequentialName } from '../../storage/formats/transaction-format.js';
 import { type Deletion, maxDeletionPauseMs } from '../../storage/tree/group-deletions.js';
 
 export type DeletionChoice =
@@ -21,7 +22,8 @@ const factorOverLasting = 10;
 /** `all`: the oldest first. `isWholeHistory`: the search lacks no transaction since the ensemble began. */
 export function chooseDeletion(all: readonly Deletion[], isWholeHistory: boolean): DeletionChoice {
   if (all.length === 0) return { kind: 'none' };
-  const losses = all.filter(({ lost }) => lost > 0);
+  const latest = all.findLast(isByOperator)?.first.zxid ?? 0n;
+  const losses = all.filter(({ lost, isUndone, first }) => lost > 0 && !(isUndone && first.zxid < latest));
   const ranked = losses.toReversed().toSorted((one, other) => weight(other) - weight(one));
   const [likeliest] = ranked;
   if (likeliest === undefined) return { kind: 'only-routine', candidates: all.toReversed() };
@@ -31,6 +33,12 @@ export function chooseDeletion(all: readonly Deletion[], isWholeHistory: boolean
   const deletion = [likeliest, ranked.find(({ missing }) => missing > 0)].find(
     (one) => one !== undefined && losses.every((other) => other === one || outweighs(one, other)),
   );
+  // A consumer can take any number of items at once.
+  if (deletion !== undefined && takesItems(deletion) && (losses.length > 1 || !isWholeHistory))
+    return {
+      kind: losses.every(({ isRoutine }) => isRoutine) ? 'only-routine' : 'several',
+      candidates: [...new Set([...ranked.filter(isByOperator), ...ranked])],
+    };
   const first = deletion ?? likeliest;
   const rivals = rivalsOf(first, all);
   if (deletion !== undefined && rivals.length === 0)
@@ -42,6 +50,9 @@ export function chooseDeletion(all: readonly Deletion[], isWholeHistory: boolean
     candidates: [first, ...others.toSorted((one, other) => size(other) - size(one))],
   };
 }
+
+export const takesItems = ({ isRoutine, deletesTop, path }: Deletion): boolean =>
+  isRoutine && !deletesTop && hasSequentialName(path);
 
 const size = (deletion: Deletion): number =>
   Math.max(weight(deletion), deletion.deletedAgain * factorOverRoutine);
@@ -56,14 +67,21 @@ function rivalsOf(one: Deletion, all: readonly Deletion[]): readonly Deletion[] 
   if (!one.deletesTop && ownCleanUps.length > 1) return [...ownCleanUps, ...others.filter(isByOperator)];
   return others.filter((other) => {
     const isWhole = other.deletesTop && other.znodes > 1;
-    if (one.isByApplication && !one.deletesTop && isByOperator(other)) return true;
+    if ((one.isByApplication || one.isRoutine) && !one.deletesTop && isByOperator(other)) return true;
+    const canBePart = other.first.session === one.first.session && other.missing > 0;
+    if (other.first.zxid > one.last.zxid) {
+      if (canBePart && !other.isRoutine && other.first.at - one.last.at <= maxDeletionPauseMs)
+        return !other.deletesTop || isWhole;
+      // The larger one can have been intended.
+      return other.deletesTop ? isWhole : isByOperator(other);
+    }
     if (other.first.zxid > one.first.zxid) return isWhole;
     const pauseMs = one.first.at - other.last.at;
     // The later deletion can have removed only the skeleton that the application wrote after the earlier one.
     if (isWhole || (other.deletedAgain > 1 && !other.isByApplication))
       return other.znodes * (pauseMs > nearMs ? 1 : factorOverLasting) > one.znodes;
-    const canBeBeginning = one.deletesTop && other.first.session === one.first.session;
-    return canBeBeginning && pauseMs <= maxDeletionPauseMs && other.missing > 0 && !isSlight(other);
+    const isTiny = other.isRoutine ? isSlight(other) : other.znodes * 2 * factorOverLasting <= one.znodes;
+    return canBePart && one.deletesTop && pauseMs <= maxDeletionPauseMs && !isTiny;
   });
 }
 
@@ -84,7 +102,7 @@ function outweighs(one: Deletion, other: Deletion): boolean {
   const isConsumer = other.isRoutine
     ? other.first.session !== one.first.session
     : isMeanwhile && other.isByApplication;
-  if (one.deletesTop && isConsumer && other.lost <= one.lost) return true;
+  if (one.deletesTop && isConsumer && other.first.zxid < one.last.zxid && other.lost <= one.lost) return true;
   if (other.isRoutine && !one.isRoutine)
     return other.lost * factorOverRoutine <= one.lost || other.lost === 1;
   // The consumer of a queue sometimes takes several items at once.

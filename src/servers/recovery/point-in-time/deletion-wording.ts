@@ -6,6 +6,7 @@ import { zxidText } from '../../storage/disk/disk-files.js';
 import { formatTimedZxid } from '../../storage/disk/log-records.js';
 import type { Deletion } from '../../storage/tree/group-deletions.js';
 import { recoverCommandLine, type RecoveryRequest } from '../recovery-request.js';
+import { takesItems } from './choose-deletion.js';
 import type { SearchedDeletion } from './find-deletion.js';
 
 /** `began with 0x108 from …, and removed 40 znodes (first /jobs/1), of which 38 are still missing`. */
@@ -34,9 +35,10 @@ const shownOthers = 10;
 
 const isUsual = ({ isRoutine, isByApplication }: Deletion): boolean => isRoutine || isByApplication;
 
-/** What an application removes in one go is large from a tenth of the chosen deletion: at least 10 znodes, and at most 100. */
+/** What an application removes in one go is large from a tenth of the chosen deletion: at least 10 znodes, and at most 100. The chosen session is no such application. */
 function isLarge(other: Deletion, chosen: Deletion): boolean {
-  const least = isUsual(other) ? Math.min(100, Math.max(10, chosen.znodes / 10)) : 1;
+  const canBePart = other.first.session === chosen.first.session && !other.isRoutine;
+  const least = isUsual(other) && !canBePart ? Math.min(100, Math.max(10, chosen.znodes / 10)) : 1;
   return !other.isUndone && other.missing + other.deletedAgain >= least;
 }
 
@@ -58,6 +60,8 @@ export function deletionNotes(
   const further = large.slice(shownOthers);
   return compact([
     `The deletion ${deletion.deletesTop ? 'of' : 'below'} ${path} ${formatDeletion(deletion)}.`,
+    takesItems(deletion) && 'It has removed only items of a queue, as a consumer does too.',
+    deletion.isUndone && 'A restore has undone it already.',
     ...compact([...searched, doubt ?? false]).map((clause) => `${capital(clause)}.`),
     ...others.filter((other) => shown.has(other)).map(otherNote),
     further[0] !== undefined &&

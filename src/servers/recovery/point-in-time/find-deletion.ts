@@ -54,9 +54,16 @@ export async function findDeletion(
     const hasReadNothing = ranges.length === 0 && unread.length > 0;
     return { kind: 'miss', reason: compact([...unreadWords, !hasReadNothing && none]).join('; ') };
   }
+  const ofTop = steps.find(
+    ({ created, deleted }) => deleted.includes(path) || created.some((one) => one.path === path),
+  );
+  const birth = ofTop?.deleted.includes(path) === false ? ofTop : undefined;
   const searched = compact([
     `the history was searched back to transaction ${formatTimedZxid(start)}${isFirstOfAll(start.zxid) ? ', its beginning' : ''}`,
     resumed !== undefined && `the logs have a gap before ${formatTimedZxid(resumed)}`,
+    !isFirstOfAll(start.zxid) &&
+      birth !== undefined &&
+      `${path} was created only with ${formatTimedZxid(birth)}, so a former ${path} can have been deleted before the logs begin`,
     ...unreadWords,
   ]);
   if (choice.kind !== 'chosen') return { ...choice, searched, isWholeHistory };

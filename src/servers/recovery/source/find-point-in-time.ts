@@ -84,8 +84,18 @@ export async function findPointInTime(
   const found = await cutAt({ ...before, place: { kind: 'found', zxid: first.zxid, notes, doubt: null } });
   if (found.kind !== 'found') return momentNotFound(search, candidates, before, [...notes, ...found.lines]);
   // The plan of a restore has better numbers.
-  if (search.request.subtree !== undefined) return { ...found, deletion: { path, steps } };
+  if (search.request.subtree !== undefined)
+    return { ...found, deletion: { path, steps, usedUp: usedUpOf(choice) } };
   return { ...found, notes: [await sizeNote(path, found), ...found.notes] };
+}
+
+/** After a restore, an operator can also have deleted the whole subtree to begin again. */
+function usedUpOf({
+  deletion,
+  others,
+}: Extract<SearchedDeletion, { readonly kind: 'chosen' }>): readonly string[] {
+  const beginsAgain = others.some(({ deletesTop, first }) => deletesTop && first.zxid > deletion.last.zxid);
+  return beginsAgain ? [] : deletion.usedUp;
 }
 
 const ownNodeOf = ({ cluster }: ReadingHosts): string => ownNode({ node: cluster.security?.node });
@@ -187,7 +197,7 @@ async function deletionNotChosen(
     commands.length > 1 &&
       (request.subtree === undefined
         ? 'a command also undoes all later deletions, and gives up all later writes'
-        : 'a command undoes one deletion. If a znode exists by then, a further one leaves it as it is'),
+        : 'a command undoes one deletion, and leaves each znode that exists. If several are the mistake, run the command of each'),
     'if you know when the mistake began, use --before TIME. If you know a deeper path that it has removed, name that path',
     !choice.isWholeHistory && olderArchive,
   ]);

@@ -43,9 +43,12 @@ export interface Deletion {
   readonly isByApplication: boolean;
   /** `succession restore` has brought its znodes back. */
   readonly isUndone: boolean;
+  /** The paths that `succession restore` has brought back, and that a later deletion has removed. */
+  readonly usedUp: readonly string[];
 }
 
 export const maxDeletionPauseMs = 60_000;
+const typingMs = 3000;
 const shortLifeMs = 60_000;
 /** The leader deletes empty containers and expired TTL znodes without a session. */
 const noSession = 0n;
@@ -99,6 +102,12 @@ function continues(last: SubtreeStep, next: SubtreeStep, top: string): boolean {
   return next.at - last.at <= maxDeletionPauseMs && !last.deleted.includes(top);
 }
 
+/** Whether a person has typed a further command into the same shell, after a `deleteall` that was complete. */
+function isNextCommand(series: Series, { at }: SubtreeStep): boolean {
+  const hasPaused = at - lastOf(series).at >= typingMs;
+  return hasPaused && !isSingle(series) && isOneCommand(series) && series.at(-1)?.metChildren !== true;
+}
+
 function seriesOfSessions(steps: readonly SubtreeStep[], top: string): readonly Series[] {
   const removalsOf = followZnodes(top);
   const all: Series[] = [];
@@ -110,7 +119,8 @@ function seriesOfSessions(steps: readonly SubtreeStep[], top: string): readonly 
     if (step.sign === 'not-empty') {
       if (previous !== undefined) previous.metChildren = true;
     } else if (onlyWrites(step)) open.delete(step.session);
-    else if (series !== undefined && continues(lastOf(series), step, top)) series.push(deleting);
+    else if (series !== undefined && continues(lastOf(series), step, top) && !isNextCommand(series, step))
+      series.push(deleting);
     else {
       const begun: [DeletingStep] = [deleting];
       open.set(step.session, begun);
@@ -336,6 +346,11 @@ function summary(series: Series, top: string, isByApplication: boolean): Deletio
     deletesTop: last.deleted.includes(top),
     isRoutine: count((removal) => isLost(removal) && removal.kind !== 'routine') === 0,
     isByApplication,
+    usedUp: series.flatMap(({ step, removals: own }) =>
+      step.deleted.filter(
+        (_, index) => own[index]?.isRestored === true && own[index].state === 'deleted-again',
+      ),
+    ),
     isUndone: missing === 0 && removals.some(({ isRestored }) => isRestored),
   };
 }

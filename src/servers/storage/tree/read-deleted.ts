@@ -13,6 +13,8 @@ import { copyOfValue, type FullZnode, isInSubtree, sharedAcls, writeOf } from '.
 export interface DeletionSteps {
   readonly path: string;
   readonly steps: readonly bigint[];
+  /** A restore has brought these back, and a client has deleted them since. They count as spared. */
+  readonly usedUp: readonly string[];
 }
 
 /**
@@ -37,7 +39,7 @@ export async function readDeleted(
   disk: DiskFiles,
   before: readonly Followed[],
   top: string,
-  { path: deleted, steps }: DeletionSteps,
+  { path: deleted, steps, usedUp }: DeletionSteps,
 ): Promise<DeletedZnodes | DiskUnknown> {
   const znodes = new Map<string, Followed>();
   for (const znode of before) {
@@ -77,5 +79,6 @@ export async function readDeleted(
       kind: 'unknown',
       reason: `its logs lack transactions of the deletion, after ${zxidText(reached)}`,
     };
+  for (const znode of usedUp.flatMap((path) => znodes.get(path) ?? [])) znode.fate = 'spared';
   return { kind: 'read', znodes: [...znodes.values()], removedTwice: [...removedTwice] };
 }
