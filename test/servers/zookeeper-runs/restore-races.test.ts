@@ -44,10 +44,12 @@ test.for(['3.4.14', '3.8'])('seeded races on %s', { timeout: 1_200_000 }, async 
       (await promisify(execFile)('/usr/bin/python3', [script, `${address}:${port}`, ...words])).stdout,
     );
   const ends = { chosen: 0, named: 0, refused: 0 };
-  for (let round = 0; round < (isSweep ? 60 : 16); round += 1) {
+  const rounds = isSweep ? 60 : 18;
+  for (let round = 0; round < rounds; round += 1) {
     const [top, seed] = [`/r${round}`, round + 100 * (sweepSeed ?? 0) + (version === '3.8' ? 0 : 50_000)];
     const deletions = deletionsSchema.parse(await kazoo('write', top, String(seed)));
-    const isPurged = round % 3 === 2;
+    // These come last, because a purge leaves a doubt about the deletions of the next minute.
+    const isPurged = round >= (2 * rounds) / 3;
     if (isPurged) for (const member of members) purge(join(lab.dataOf(member), 'version-2'), 1 + (seed % 5));
     const skeleton = dumpSchema.parse(await kazoo('dump', top));
     const mistake = deletions.find(({ isMistake }) => isMistake) ?? expect.fail('no mistake');
@@ -90,7 +92,8 @@ test('a second restore brings no item back that was consumed after the first', a
   await lab.commit([...items, '/queue'].map(deletion));
   await lab.restore('/queue');
   await lab.commit(items.slice(0, 4).map(deletion));
-  const again = await lab.command('restore', '/queue', '--confirm', 'test');
+  const refused = await lab.command('restore', '/queue', '--confirm', 'test');
+  const again = await run(lab.home, ...offeredIn(refused.err, 'restore'), '--confirm', 'test');
   expect([again.status, again.out], again.err).toEqual([0, expect.stringContaining('nothing to write')]);
   await lab.expectNodes(members, '/queue', 5);
 });
