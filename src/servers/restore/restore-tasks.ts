@@ -1,6 +1,5 @@
-// The work of a restore, as tasks in their order. They use only the client port, and the files in the folder of the run.
+// The work of a restore, as tasks in their order. They write through the client port, from the files in the folder of the run.
 
-import { mkdir, rm } from 'node:fs/promises';
 import { accessRemedy } from '../../clients/zookeeper/access-remedy.js';
 import { createNode, deleteNode } from '../../clients/zookeeper/client.js';
 import type { Connection } from '../../clients/zookeeper/connection.js';
@@ -11,7 +10,6 @@ import { failed } from '../../engine/contract/outcome.js';
 import type { Outcome } from '../../engine/contract/platform.js';
 import type { RunTasks, Task, TaskContext } from '../../engine/contract/task.js';
 import type { TaskOutputs } from '../../engine/contract/task-data.js';
-import { lockFolder } from '../../engine/lock/process-lock.js';
 import { countWords, formatList } from '../../model/wording.js';
 import type { Restore } from '../../planner/restore/restore.js';
 import type { ClusterClient } from '../host/cluster-spec.js';
@@ -28,43 +26,15 @@ import {
   restoreFiles,
   saveClientWrites,
   saveOverwritten,
-  saveWrites,
 } from './restore-files.js';
 import { removeLeftovers } from './restore-leftovers.js';
-import { progressOf, type ServingEnsemble, throughAnyMember } from './restore-session.js';
-import type { ReadyRestore } from './survey-restore.js';
+import { type ServingEnsemble, throughAnyMember } from './restore-session.js';
 import type { SourceZnode } from './wanted-znodes.js';
 import { type MembersInTrouble, whileWatching } from './watch-members.js';
 import { removeKey } from './write-acls.js';
 import { type BatchWriter, progressNode, writeBatches } from './write-batches.js';
 
 type Result = Outcome & { readonly outputs?: TaskOutputs };
-
-/** Call it before the journal begins. From then on, the run does not need its source. It leaves all files, or no folder. */
-export async function saveRestore(
-  folder: string,
-  { writes, overwritten }: ReadyRestore,
-  say: (text: string) => void,
-): Promise<void> {
-  const files = restoreFiles(folder);
-  await mkdir(folder, { recursive: true, mode: 0o700 });
-  // Without it, another restore would take the folder for that of a killed process.
-  const lock = await lockFolder(folder);
-  try {
-    await saveWrites(
-      files.writes,
-      writes,
-      progressOf(say, (count) => `saved ${count} writes in the folder of the run`),
-    );
-    await saveClientWrites(files.clientWrites, []);
-    if (overwritten.length > 0) await saveOverwritten(files.overwritten, overwritten);
-  } catch (error) {
-    await rm(folder, { recursive: true, force: true });
-    throw error;
-  } finally {
-    if (lock.kind === 'locked') await lock.release();
-  }
-}
 
 /** `hosts`: only old releases need them, and only to list snapshots. */
 export interface RestoreServers extends Omit<ServingEnsemble, 'signal'> {

@@ -38,7 +38,7 @@ export interface BatchWriter {
   readonly saveClients: () => Promise<void>;
   readonly onWritten: (batches: number) => void;
   readonly isPaused: () => boolean;
-  /** Resolves when no member is behind. Rejects if one has stopped serving. */
+  /** Resolves when no member is behind. */
   readonly membersKeepUp: () => Promise<void>;
 }
 
