@@ -109,8 +109,10 @@ async function goBack(version: string, seed: number, count: number): Promise<voi
     const mayLack = from === 'archive' || moments === rounds[0]?.moments;
     const earliest =
       end.status === 5 && mayLack ? /earliest\s+moment.*?--before\s+(0x\w+)/s.exec(end.err)?.[1] : undefined;
+    // A deletion soon after the beginning of the logs must be named. Its command must lead to the same moment.
+    const named = earliest ?? /is not certain.*--before (0x\w+)$/ms.exec(end.err)?.[1];
     const report =
-      earliest === undefined ? finishedReport(end) : await lab.recover(...source, '--before', earliest);
+      named === undefined ? finishedReport(end) : await lab.recover(...source, '--before', named);
     refusals += Number(earliest !== undefined);
     firstRun ||= report.run;
     expect(

@@ -63,7 +63,8 @@ test(
     await lab.on('zk1', (connection) => removeBelow(connection, '/queue'));
     // The consumer has deleted more items than the mistake, so the operator must choose.
     const { err } = await lab.command('restore', '/queue', '--confirm', 'test');
-    const line = err.split('\n').find((one) => one.includes('before the deletion of 4 znodes')) ?? err;
+    const line =
+      err.split('\n').find((one) => one.includes('undo the deletion of 4 znodes')) ?? expect.fail(err);
     await typeOffered(lab.home, line, 'restore', '--confirm', 'test');
     expect([await kazoo('put 2'), await kazoo('take 5')]).toEqual([
       'entry-100-0000000011',
