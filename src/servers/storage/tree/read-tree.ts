@@ -5,7 +5,7 @@
 
 import type { DiskFile, DiskFiles } from '../disk/disk-files.js';
 import { ByteWindow, FormatError } from '../formats/byte-window.js';
-import { forEachRecord } from '../formats/log-format.js';
+import { forEachRecord, recordFrameBytes } from '../formats/log-format.js';
 import { type SnapshotParts, snapshotParts, uncompressed } from '../formats/snapshot-format.js';
 import { type SnapshotVisitor, visitSnapshot } from '../formats/snapshot-tree.js';
 import { type AclEntry, aclIn, openAcl } from '../formats/transaction-format.js';
@@ -124,14 +124,8 @@ export async function readTree(
   const snapshot: DiskFile | undefined = needed.find(({ file }) => file.kind === 'snapshot')?.file;
   const reader = new TreeReader(snapshot?.zxid ?? 0n, questions);
   try {
-    for (const { file, from, to } of needed.filter((part) => part.file.kind === 'log')) {
-      const window = new ByteWindow(open(file, { from, to }));
-      try {
-        await forEachRecord(window, (content) => reader.addRecord(content));
-      } finally {
-        await window.close();
-      }
-    }
+    for (const part of needed.filter(({ file }) => file.kind === 'log'))
+      await forEachRecordIn(open, part, (content) => reader.addRecord(content));
     return await reader.finish(
       snapshot === undefined ? null : { ...snapshot, chunks: open(snapshot, 'all') },
     );
@@ -139,6 +133,25 @@ export async function readTree(
     if (!(error instanceof FormatError)) return unknownBecause(error);
     return { kind: 'unknown', reason: `its znodes are not understood: ${error.message}` };
   }
+}
+
+/** A part had only valid records when it was scanned. A skipped one would give a tree that never existed. */
+export async function forEachRecordIn(
+  open: DiskFiles['open'],
+  { file, from, to }: FilePart,
+  visit: (content: Buffer) => void,
+): Promise<void> {
+  const window = new ByteWindow(open(file, { from, to }));
+  let bytes = 0;
+  try {
+    await forEachRecord(window, (content) => {
+      bytes += recordFrameBytes + content.length;
+      visit(content);
+    });
+  } finally {
+    await window.close();
+  }
+  if (bytes !== to - from) throw new FormatError(`${file.name} has changed since it was checked`);
 }
 
 export async function visitSnapshotFile(

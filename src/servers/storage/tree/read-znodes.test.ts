@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { mixedTree, reportedByServer } from '../../../../test/support/zookeeper/mixed-tree.js';
+import { readTree } from './read-tree.js';
 import { isInSubtree, readSubtree } from './read-znodes.js';
 
 async function znodesOf(start: bigint, top = '') {
@@ -41,4 +42,5 @@ test('a log that has changed since its scan gives no znodes', async () => {
       yield file.kind === 'log' ? Buffer.from(chunk).fill(7, 40, 41) : chunk;
   };
   expect(await readSubtree(flipped, needed, '')).toMatchObject({ kind: 'unknown' });
+  expect(await readTree(flipped, needed)).toMatchObject({ kind: 'unknown' });
 });

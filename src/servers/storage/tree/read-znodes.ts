@@ -6,14 +6,8 @@
 import type { DiskFiles } from '../disk/disk-files.js';
 import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
 import type { FilePart } from '../disk/transaction-chain.js';
-import { ByteWindow, FormatError } from '../formats/byte-window.js';
-import {
-  forEachRecord,
-  recordFrameBytes,
-  sessionIn,
-  timedZxidIn,
-  transactionType,
-} from '../formats/log-format.js';
+import { FormatError } from '../formats/byte-window.js';
+import { sessionIn, timedZxidIn, transactionType } from '../formats/log-format.js';
 import type { SnapshotVisitor } from '../formats/snapshot-tree.js';
 import {
   type AclEntry,
@@ -24,7 +18,7 @@ import {
   parentPath,
   transactionTypes,
 } from '../formats/transaction-format.js';
-import { visitEmptyTree, visitSnapshotFile } from './read-tree.js';
+import { forEachRecordIn, visitEmptyTree, visitSnapshotFile } from './read-tree.js';
 import { ownerKind } from './tree-count.js';
 
 export type ZnodeLife =
@@ -92,25 +86,6 @@ export async function readSubtree(
     visit: (znode) => znodes.push(znode),
   });
   return end.kind === 'read' ? { ...end, znodes } : end;
-}
-
-/** A part had only valid records when it was scanned. A skipped one would give a tree that never existed. */
-async function forEachRecordIn(
-  open: DiskFiles['open'],
-  { file, from, to }: FilePart,
-  visit: (content: Buffer) => void,
-): Promise<void> {
-  const window = new ByteWindow(open(file, { from, to }));
-  let bytes = 0;
-  try {
-    await forEachRecord(window, (content) => {
-      bytes += recordFrameBytes + content.length;
-      visit(content);
-    });
-  } finally {
-    await window.close();
-  }
-  if (bytes !== to - from) throw new FormatError(`${file.name} has changed since it was checked`);
 }
 
 type Fields<Value> = { -readonly [Key in keyof FullZnode]: FullZnode<Value>[Key] };
