@@ -1,12 +1,13 @@
 // Prints a result in the format that `--output` names.
 
-import type { Palette } from '../../output/text/palette.js';
+import { renderHtml } from '../../output/html/render.js';
+import { type Palette, plainPalette } from '../../output/text/palette.js';
 import { documentMarkdown } from '../../output/text/document-markdown.js';
 import { documentText } from '../../output/text/document-text.js';
 import type { Document } from '../../output/text/document.js';
 import type { CommandContext } from './terminal.js';
 
-/** How a value reads. Text stands for HTML where there is none. */
+/** How a value reads. Without a page of its own, its HTML is the text. */
 export interface Views<T> {
   /** A long text comes in pieces of whole lines. */
   readonly text: (value: T, palette: Palette, columns: number) => string | Iterable<string>;
@@ -14,18 +15,28 @@ export interface Views<T> {
   readonly html?: (value: T) => string;
 }
 
+type ResultContext = Pick<CommandContext, 'output' | 'resultPalette' | 'resultColumns'> & {
+  readonly terminal: Pick<CommandContext['terminal'], 'out'>;
+};
+
 export function printResult<T extends object>(
-  { terminal, output, resultPalette, resultColumns }: CommandContext,
+  { terminal, output, resultPalette, resultColumns }: ResultContext,
   value: T,
   { text, markdown, html }: Views<T>,
 ): void {
   if (output === 'json') terminal.out(`${JSON.stringify(value, null, 2)}\n`);
   else if (output === 'markdown') terminal.out(markdown(value));
-  else if (output === 'html' && html !== undefined) terminal.out(html(value));
-  else {
-    const pieces = text(value, resultPalette, resultColumns);
-    for (const piece of typeof pieces === 'string' ? [pieces] : pieces) terminal.out(piece, 'person');
-  }
+  else if (output === 'html')
+    terminal.out(html?.(value) ?? textPage(text(value, plainPalette, resultColumns)));
+  else for (const piece of piecesOf(text(value, resultPalette, resultColumns))) terminal.out(piece, 'person');
+}
+
+const piecesOf = (text: string | Iterable<string>): Iterable<string> =>
+  typeof text === 'string' ? [text] : text;
+
+function textPage(text: string | Iterable<string>): string {
+  const lines = [...piecesOf(text)].join('').split('\n');
+  return `<!doctype html>\n<meta charset="utf-8">\n<pre>${lines.map((line) => renderHtml(line)).join('\n')}</pre>\n`;
 }
 
 /** The views of a document that stands for the value. */
