@@ -66,6 +66,18 @@ test('a package without dist/ says so', () => {
   expect(end.stderr).toMatch(/^This installation .* is incomplete.*\n.*without --ignore-scripts\.\n$/);
 });
 
+test('a Node that is too old gets one line', () => {
+  const old = 'data:text/javascript,Object.defineProperty(process.versions,"node",{value:"18.20.5"})';
+  const end = spawnSync(process.execPath, ['--import', old, join(folder, 'package/bin/succession'), 'help'], {
+    encoding: 'utf8',
+  });
+  expect(end).toMatchObject({
+    status: 1,
+    stdout: '',
+    stderr: expect.stringMatching(/^Node 18\.20\.5 .* 20 or later\.\n$/) as unknown,
+  });
+});
+
 test('has the program, its documents and examples; no tests or tools', () => {
   const paths = packed.files.map(({ path }) => path);
   const expected =
