@@ -20,7 +20,6 @@ import {
   failureLines,
   nextCommands,
 } from '../../output/status/failure-text.js';
-import { isLatestStageFinal } from '../../engine/journal/final-stage.js';
 import { hasRunProcess, openRunCommands, openRunWords } from '../../output/status/open-run.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
@@ -101,7 +100,6 @@ function valuesToCommit({ tasks }: RunState): readonly string[] {
 function withHeldPods(state: RunState): ContinuableRun {
   return {
     ...continuable(state),
-    ...(isLatestStageFinal(state) && { canRollBack: false }),
     held: heldBeforeInstall(state),
   };
 }
@@ -121,7 +119,7 @@ async function explainEnd(
       return explainFailing(context, end.state);
     case 'paused': {
       const state = await readableRun(runFolder(context.home, run));
-      const commands = nextCommands({}, state ? withHeldPods(state) : continuable({ run, tasks: [] }));
+      const commands = nextCommands({}, state ? withHeldPods(state) : { run, canRollBack: true });
       say(
         `${palette.warn('Paused')}: ${end.reason}.`,
         ...(repeat ?? commands.map(({ command, purpose }) => `  ${purpose}: ${command}`)),

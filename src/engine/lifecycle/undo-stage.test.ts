@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ensemble, exampleTrial, host } from '../../../test/support/run-model/model-plans.js';
 import { standing, standingAt, type Trial, trialsFolder } from '../../../test/support/run-model/model-run.js';
 import { edits, planFrom, zookeeperRequest } from '../../../test/support/run-model/plan-request.js';
+import { openRun } from '../../output/status/failure-text.js';
 import { stageChange } from '../../planner/wording.js';
 import type { Task } from '../contract/task.js';
 import type { TaskKind } from '../contract/task-kinds.js';
@@ -76,6 +77,7 @@ describe('a rollback', () => {
     const { trial } = await failingAt('1.decommission');
     expect(await trial.start()).toMatchObject({ kind: 'stopped', failure: { code: 'decommission' } });
     expect(isLatestStageFinal(await trial.state())).toBe(true);
+    expect(openRun(await trial.state())).toMatchObject({ canRollBack: false });
     expect(await trial.rollback()).toMatchObject({ kind: 'nothing-to-undo' });
   });
 

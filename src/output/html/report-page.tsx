@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { clock } from '../../model/wording.js';
 import { reportDocument, reportTitle } from '../report/report-document.js';
 import type { RunReport } from '../report/report.js';
-import { openRun } from '../status/failure-text.js';
+import { openRunIn } from '../status/failure-text.js';
 import { WritesFigure } from './availability.js';
 import { ChangePicture } from './change-picture.js';
 import { FailureBox } from './failure-box.js';
@@ -19,7 +19,7 @@ export function reportHtml(report: RunReport): string {
     badge: statusBadges[report.status],
     about: 'Report of a run',
     pictures: {
-      failure: report.failure && <FailureBox failure={report.failure} run={openRun(report)} />,
+      failure: report.failure && <FailureBox failure={report.failure} run={openRunIn(report)} />,
       ensemble: ensembleAtEnd(report),
       writes: <WritesFigure report={report} />,
     },

@@ -1,6 +1,7 @@
 // The report of a run, without the fingerprint of its plan. The dashboard uses it in the browser.
 
 import { addressesIn, idOf, noObservers } from '../../model/ensemble.js';
+import { canRollBack } from '../../engine/journal/can-roll-back.js';
 import { eventMessage, eventRegistry } from '../../engine/journal/event-registry.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
 import { observedMesos } from './observed-mesos.js';
@@ -12,6 +13,7 @@ import {
   type RunState,
   type StageProgress,
   stepTookMs,
+  isOver,
 } from '../../engine/journal/run-state.js';
 import { unneededWords } from '../../engine/journal/unneeded-steps.js';
 import type { Expected } from '../../planner/plan.js';
@@ -129,6 +131,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
     ...keptDisksIn(records),
     ...effectsIn(state.processes ?? []),
     failure: state.failure,
+    ...(!isOver(state) && !canRollBack(state) && { canRollBack: false }),
     simulation: state.simulation && {
       seed: state.simulation.seed,
       faults: state.simulation.faults,

@@ -3,7 +3,7 @@
 import { capital, moment } from '../../model/wording.js';
 import { planFingerprint } from '../plan/fingerprint.js';
 import { programWords, seenLines } from '../../engine/journal/event-wording.js';
-import { commandBlocks, commandsAfterFailure, corrections, openRun } from '../status/failure-text.js';
+import { commandBlocks, commandsAfterFailure, corrections, openRunIn } from '../status/failure-text.js';
 import { documentMarkdown } from '../text/document-markdown.js';
 import { documentPieces } from '../text/document-text.js';
 import {
@@ -140,7 +140,7 @@ function repairSection({ status, lost }: RunReport): readonly Section[] {
 function failureSection(report: RunReport): readonly Section[] {
   const { failure } = report;
   if (failure === null) return [];
-  const commands = commandsAfterFailure(failure, openRun(report));
+  const commands = commandsAfterFailure(failure, openRunIn(report));
   const failed = section(
     span('bad', 'What to do now'),
     list(corrections(failure).map(capital)),

@@ -246,6 +246,8 @@ export const reportSchema = z.object({
     })
     .optional(),
   failure: failureSchema.nullable(),
+  /** Set if the run is unfinished, and only `resume` leads on. */
+  canRollBack: z.literal(false).optional(),
   /** Null: the servers were real. `injected`: one line for each fault that occurred. */
   simulation: z.object({ seed: z.int(), faults: count, injected: strings }).nullable(),
 });

@@ -35,7 +35,7 @@ export function toDoAnswer(report: RunReport): Answer {
     case 'interrupted':
       return {
         text: 'Continue the run',
-        more: `${spell({ kind: 'resume', run })}, or ${spell({ kind: 'rollback', run })}.`,
+        more: `${spell({ kind: 'resume', run })}${report.canRollBack === false ? '' : `, or ${spell({ kind: 'rollback', run })}`}.`,
         tone: 'warn',
       };
     case 'abandoned':

@@ -84,15 +84,14 @@ function restoreToDo({ status, run }: RunReport, { applications = [] }: Restore,
         text: 'Check the application',
         more: advice.join(' ') || 'It can need a restart: see `succession help undo-a-deletion`.',
       };
-    case 'paused':
-    case 'interrupted':
-      return { ...usual, more: `${spell({ kind: 'resume', run })}.` };
     case 'abandoned':
       return {
         text: 'Check the subtree',
         more: `It can lack znodes, and have low versions and counters: repeat the restore. Unless you have typed it already, ${spell({ kind: 'abandon', run })} removes what this run has left.`,
         tone: 'warn',
       };
+    case 'paused':
+    case 'interrupted':
     case 'running':
     case 'stopped':
       return usual;

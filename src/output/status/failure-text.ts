@@ -6,8 +6,10 @@ import type { Finding } from '../../planner/plan.js';
 import type { Failure, FailureSummary } from '../../engine/contract/failure.js';
 import { taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
 import { seenLines } from '../../engine/journal/event-wording.js';
-import { hasBegunToStop } from '../../engine/journal/run-state.js';
+import { canRollBack } from '../../engine/journal/can-roll-back.js';
+import type { RunState } from '../../engine/journal/run-state.js';
 import { capital, withoutFullStop } from '../../model/wording.js';
+import type { RunReport } from '../report/report.js';
 import { type Block, paragraph, verbatim } from '../text/document.js';
 import type { Palette } from '../text/palette.js';
 
@@ -26,21 +28,22 @@ export interface ContinuableRun {
   readonly held?: readonly string[];
 }
 
-/** From the state or the report of a run. */
-export function continuable(
-  run: { readonly run: string } & Parameters<typeof hasBegunToStop>[0],
-): ContinuableRun {
-  return {
-    run: run.run,
-    canRollBack: !hasBegunToStop(run) && run.tasks.every(({ kind }) => kind !== 'restore-znodes'),
-  };
+export function continuable(state: RunState): ContinuableRun {
+  return { run: state.run, canRollBack: canRollBack(state) };
 }
 
 /** The run, when it is stopped and can be continued. */
-export function openRun(
-  run: Parameters<typeof continuable>[0] & { readonly status: string; readonly simulation: object | null },
-): ContinuableRun | undefined {
-  return run.status === 'stopped' && run.simulation === null ? continuable(run) : undefined;
+export function openRun(state: RunState): ContinuableRun | undefined {
+  return isContinuable(state) ? continuable(state) : undefined;
+}
+
+/** As {@link openRun}, from the report of the run. */
+export function openRunIn(report: RunReport): ContinuableRun | undefined {
+  return isContinuable(report) ? { run: report.run, canRollBack: report.canRollBack ?? true } : undefined;
+}
+
+function isContinuable({ status, simulation }: RunState | RunReport): boolean {
+  return status === 'stopped' && simulation === null;
 }
 
 /** The lines of a failure, evidence and remedy included. `run`: the stopped run, when it can be continued. */
@@ -63,7 +66,7 @@ export function nextCommands(
   open?: ContinuableRun,
 ): readonly OfferedCommand[] {
   if (open === undefined) return commands;
-  const { run, canRollBack, held = [] } = open;
+  const { run, held = [] } = open;
   const release =
     held.length === 0
       ? ''
@@ -71,7 +74,7 @@ export function nextCommands(
   const condition = commands.length === 0 ? '' : 'if you have corrected the cause instead, ';
   const plain = [
     offer({ kind: 'resume', run }, `${condition}continue`),
-    ...(canRollBack ? [offer({ kind: 'rollback', run }, `${condition}roll back${release}`)] : []),
+    ...(open.canRollBack ? [offer({ kind: 'rollback', run }, `${condition}roll back${release}`)] : []),
   ];
   return [
     ...commands,

@@ -1,7 +1,7 @@
 // What an unfinished run does, and the commands that lead on. `status`, `runs` and a refused `apply` all use this.
 
 import * as z from 'zod';
-import { isLatestStageFinal } from '../../engine/journal/final-stage.js';
+import { canRollBack } from '../../engine/journal/can-roll-back.js';
 import { offeredCommandSchema } from '../../engine/contract/lost-member-schemas.js';
 import { type OfferedCommand, spell } from '../../engine/contract/next-command.js';
 import { isOver, type RunState } from '../../engine/journal/run-state.js';
@@ -51,7 +51,7 @@ export function openRunOf(journal: RunState, hasProcess: boolean): OpenRun | nul
       ? {
           run,
           isRecovery: false,
-          ...((isLatestStageFinal(journal) || plan.restore !== undefined) && { canRollBack: false }),
+          ...(!canRollBack(journal) && { canRollBack: false }),
         }
       : { ...continuable(journal), isRecovery: true };
   if (isOver(journal)) return null;
@@ -112,8 +112,8 @@ export function openRunCommands(open: OpenRun): readonly OfferedCommand[] {
     case 'paused':
     case 'interrupted':
     case 'stopped': {
-      const canRollBack = open.canRollBack ?? !open.isRecovery;
-      return nextCommands(open.state === 'stopped' ? open : {}, { run: open.run, canRollBack });
+      const run = { run: open.run, canRollBack: open.canRollBack ?? !open.isRecovery };
+      return nextCommands(open.state === 'stopped' ? open : {}, run);
     }
   }
 }
