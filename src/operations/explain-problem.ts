@@ -16,7 +16,7 @@ export function problemOf(error: unknown): Problem | null {
       kind: 'interrupted',
       lines: [
         `The journal can't be written: ${error.message}`,
-        `  The run did nothing after its last record. ${error.remedy}, then \`succession resume\`.`,
+        `  The run is unfinished. ${error.remedy}, then \`succession resume\`.`,
       ],
     };
   if (hasNodeCode(error, 'ENOSPC', 'EDQUOT'))

@@ -132,7 +132,10 @@ describe('Journal', () => {
       const journal = await Journal.create(file, options);
       await journal.append({ kind: 'run-paused', reason: 'one' });
       await fillDisk(stored);
-      await expect(journal.append({ kind: 'run-paused', reason: 'two' })).rejects.toThrow('no space left');
+      await expect(journal.append({ kind: 'run-paused', reason: 'two' })).rejects.toMatchObject({
+        message: expect.stringContaining('no space left') as unknown,
+        remedy: expect.stringContaining(file) as unknown,
+      });
       await journal.append({ kind: 'run-paused', reason: 'three' });
       await journal.close();
       expect(await readJournal(file)).toMatchObject({

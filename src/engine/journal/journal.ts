@@ -30,6 +30,7 @@ interface UnwritableOptions extends ErrorOptions {
  * alone: that takes 0.27 ms with fdatasync, so batches would gain nothing.
  */
 export class Journal {
+  readonly #file: string;
   readonly #handle: FileHandle;
   readonly #now: () => number;
   readonly #elapsedMs: () => number;
@@ -45,10 +46,12 @@ export class Journal {
   #queue: Promise<unknown> = Promise.resolve();
 
   private constructor(
+    file: string,
     handle: FileHandle,
     { seq, previous, length }: { readonly seq: number; readonly previous: string; readonly length: number },
     options: JournalOptions,
   ) {
+    this.#file = file;
     this.#handle = handle;
     this.#seq = seq;
     this.#previous = previous;
@@ -65,7 +68,7 @@ export class Journal {
       await mkdir(dirname(file), { recursive: true, mode: 0o700 });
       const handle = await open(file, 'ax', 0o600);
       await syncFolder(dirname(file));
-      return new Journal(handle, { seq: 0, previous: firstDigest, length: 0 }, options);
+      return new Journal(file, handle, { seq: 0, previous: firstDigest, length: 0 }, options);
     });
   }
 
@@ -80,7 +83,12 @@ export class Journal {
         const { reading, previous, bytes: length } = await readJournalLines(handle);
         if (reading.kind !== 'read') throw new Error('it is damaged');
         if ((await handle.stat()).size > length) await handle.truncate(length);
-        return new Journal(await open(file, 'a'), { seq: reading.records.length, previous, length }, options);
+        return new Journal(
+          file,
+          await open(file, 'a'),
+          { seq: reading.records.length, previous, length },
+          options,
+        );
       } finally {
         await handle.close();
       }
@@ -119,7 +127,7 @@ export class Journal {
       this.#remains = bytes;
       await this.#handle.appendFile(`${line}\n`);
       await this.#handle.datasync();
-    });
+    }, this.#file);
     this.#remains = 0;
     this.#length += bytes;
     this.#seq += 1;
@@ -164,14 +172,15 @@ async function syncFolder(folder: string): Promise<void> {
   await handle.close();
 }
 
-/** Does `work`, which writes into the folder of a run. Turns its errors into `JournalUnwritableError`. */
-export async function writing<Result>(work: () => Promise<Result>): Promise<Result> {
+/** Does `work`, which writes into the folder of a run. Turns its errors into `JournalUnwritableError`. `file`: for the remedy. */
+export async function writing<Result>(work: () => Promise<Result>, file?: string): Promise<Result> {
   try {
     return await work();
   } catch (error) {
     if (error instanceof JournalUnwritableError) throw error;
     throw new JournalUnwritableError(error instanceof Error ? error.message : String(error), {
       cause: error,
+      ...(file !== undefined && { remedy: `Make room on the disk of ${file}, on this machine` }),
     });
   }
 }
