@@ -27,7 +27,7 @@ export interface LackOfRoom {
   readonly remedy: string;
 }
 
-/** Three servers and the command, all on two cores, reach this (docs/benchmarks.md). */
+/** Three servers and the command, all on two cores, raise a counter faster than this. */
 const writesPerSecond = 25_000;
 const [bytesPerSecond, transactionsPerSecond] = [20 * 1024 ** 2, 2000];
 
