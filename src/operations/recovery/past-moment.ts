@@ -14,8 +14,13 @@ export function pastMomentOf(
     throw badInput('--before can’t be combined with --before-delete.', '  Name one moment.');
   if (beforeDelete !== undefined) return deletionOf(beforeDelete);
   if (before === undefined) return undefined;
-  const zxid = zxidSchema.safeParse(before.trim().toLowerCase());
-  return zxid.success ? { kind: 'zxid', zxid: zxid.data } : typedTimeOf(before.trim(), now);
+  const zxid = typedZxid(before);
+  return zxid === undefined ? typedTimeOf(before.trim(), now) : { kind: 'zxid', zxid };
+}
+
+/** Undefined: the text is no zxid. */
+export function typedZxid(typed: string): string | undefined {
+  return zxidSchema.safeParse(typed.trim().toLowerCase()).data;
 }
 
 function deletionOf(typed: string): PastMoment {

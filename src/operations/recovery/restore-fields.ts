@@ -2,13 +2,14 @@
 
 import * as z from 'zod';
 import { compact } from '../../model/compact.js';
-import { type PastMoment, zxidSchema } from '../../planner/recovery/recovery.js';
+import type { PastMoment } from '../../planner/recovery/recovery.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { reservedZnodes, type RestoreRequest } from '../../servers/restore/survey-restore.js';
 import { isInSubtree } from '../../servers/storage/tree/read-znodes.js';
 import { lineSchema } from '../operate.js';
 import { namesOf } from '../planning/full-names.js';
 import { badInput } from '../problem.js';
+import { typedZxid } from './past-moment.js';
 import { recoveryFields, sourceOf } from './recovery-fields.js';
 
 const { fromDisk, fromBackup, fromFolder, fromFile, before, beforeDelete, allowDamagedSource } =
@@ -78,13 +79,13 @@ export function restoreRequestOf(
 function namedDeletion(moment: PastMoment | undefined, typed: string): PastMoment {
   if (moment?.kind !== 'deletion')
     throw badInput('--deletion can’t be combined with --before.', '  Name one moment.');
-  const zxid = zxidSchema.safeParse(typed.trim().toLowerCase());
-  if (!zxid.success)
+  const zxid = typedZxid(typed);
+  if (zxid === undefined)
     throw badInput(
       `--deletion: '${typed}' is no zxid.`,
       '  Copy it from the plan or the refusal, such as 0x100000261.',
     );
-  return { ...moment, zxid: zxid.data };
+  return { ...moment, zxid };
 }
 
 /** `PathUtils.validatePath`. Java sees a character beyond U+FFFF as two from the first of these ranges. */
