@@ -103,7 +103,7 @@ function loadSentences({ load, extraWrites }: Restore): readonly string[] {
   return [
     `About ${duration(Math.max(1000, estimateMs))}, and ${dataSizeWords(logBytes)} in the logs of each server.${ofNumbers}`,
     smallestHeapBytes === null
-      ? 'The heaps of the servers were not read, so it is not known whether the data fit. The run stops if a member stops serving.'
+      ? 'The heap of at least one member was not read, so it is not known whether the data fit there. The run stops if a member stops serving.'
       : `The writes fit the smallest heap, of ${bytesWords(smallestHeapBytes)}. The run stops if a member stops serving.`,
   ];
 }

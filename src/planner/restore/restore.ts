@@ -48,7 +48,7 @@ export const restoreSchema = z.object({
   temporaryAcls: count,
   /**
    * What the run costs. `logBytes`: in the logs of each server. `events`: for a watcher of the whole subtree.
-   * `smallestHeapBytes` is null if no heap could be read. A plan with it has the schema `succession.plan/11`.
+   * `smallestHeapBytes` is null if the heap of a member was not read. A plan with it has the schema `succession.plan/11`.
    */
   load: z
     .object({

@@ -5,7 +5,7 @@ import { rm } from 'node:fs/promises';
 import { deleteNode, readVersion } from '../../clients/zookeeper/client.js';
 import { hasCode } from '../../clients/zookeeper/error.js';
 import { readJournal } from '../../engine/journal/read-journal.js';
-import type { RunFolder } from '../../engine/journal/run-folder.js';
+import { readMark, type RunFolder } from '../../engine/journal/run-folder.js';
 import { isWorkedOn } from '../../engine/lock/process-lock.js';
 import { restoreFiles, type RestoreWrites } from './restore-files.js';
 import { type ServingEnsemble, throughAnyMember } from './restore-session.js';
@@ -44,6 +44,8 @@ export async function removeLeftovers(
 /** Removes the folder of a restore whose process has died before its journal began, and returns whether it did. */
 export async function removeUnbegun(folder: RunFolder): Promise<boolean> {
   if (!hasLeftovers(folder.path) || (await isWorkedOn(folder.path))) return false;
+  // A run with this mark has had the cluster's lock. Its folder can have the only copy of overwritten values.
+  if ((await readMark(folder)) !== 'none') return false;
   const journal = await readJournal(folder.journal);
   if (journal.kind === 'damaged' || (journal.kind === 'read' && journal.records.length > 0)) return false;
   await rm(folder.path, { recursive: true, force: true });

@@ -73,7 +73,7 @@ export function roomInHeaps(
     const freeBytes = heapBytes - doubtfulFactor * dataBytes;
     const lack = {
       seen: `${address}: its data would take about ${bytesWords(dataBytes)} and need room to work, and its heap has ${bytesWords(heapBytes)}`,
-      remedy: `give the servers the Java option -Xmx${Math.ceil((3 * dataBytes) / 1024 ** 2 / 64) * 64}m, and restart them. A start purges logs, so first run \`succession backup now.tar.gz\`. Or restore only a deeper path`,
+      remedy: `give the servers the Java option -Xmx${Math.ceil((3 * dataBytes) / 1024 ** 2 / 64) * 64}m, and restart them. A start purges logs, so first run \`succession backup now.tar.gz\`, and later restore from that file. Or restore only a deeper path`,
     };
     return { freeBytes, lacks: freeBytes < keptFactor * largestBytes ? [lack] : [] };
   });
@@ -101,7 +101,7 @@ export function loadOf(
     logBytes: bytes + transactions * bytesPerTransaction,
     events,
     raisedCounters: work.filter(({ counts }) => counts > 0).length,
-    smallestHeapBytes: heaps.length === 0 ? null : Math.min(...heaps),
+    smallestHeapBytes: heaps.length < members.length ? null : Math.min(...heaps),
   };
 }
 
