@@ -3,6 +3,15 @@
 /** The bytes of a file are not what its format demands. */
 export class FormatError extends Error {}
 
+const oneLong = new DataView(new ArrayBuffer(8));
+
+/** As `bytes.readBigInt64BE(at)`, which takes several times as long. Throws a `RangeError` at their end. */
+export function longIn(bytes: Buffer, at: number): bigint {
+  oneLong.setInt32(0, bytes.readInt32BE(at));
+  oneLong.setInt32(4, bytes.readInt32BE(at + 4));
+  return oneLong.getBigInt64(0);
+}
+
 /** The unread bytes begin at `bytes[at]`. */
 export class ByteWindow {
   bytes: Buffer = Buffer.alloc(0);
@@ -37,7 +46,8 @@ export class ByteWindow {
       held += next.value.length;
     }
     if (added.length > 0) {
-      this.bytes = Buffer.concat([this.bytes.subarray(this.at), ...added]);
+      const [only] = this.held === 0 && added.length === 1 ? added : [];
+      this.bytes = only ?? Buffer.concat([this.bytes.subarray(this.at), ...added]);
       this.#start += this.at;
       this.at = 0;
     }

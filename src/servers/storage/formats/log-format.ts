@@ -6,7 +6,7 @@
 // (4) and the value (8) of the digest that the leader's tree had after the transaction.
 
 import { adler32 } from './adler32.js';
-import { ByteWindow } from './byte-window.js';
+import { ByteWindow, longIn } from './byte-window.js';
 
 /** The first bytes of each log: `ZKLG`, the version 2, and a database id that is always 0. */
 export const logHeader: Buffer = Buffer.from('ZKLG\0\0\0\u0002\0\0\0\0\0\0\0\0', 'latin1');
@@ -65,7 +65,8 @@ export function timedZxid(zxid: bigint, time: bigint): TimedZxid {
 
 /** The zxid and the time in the content of a record. */
 export function timedZxidIn(content: Buffer): TimedZxid {
-  return timedZxid(content.readBigInt64BE(12), content.readBigInt64BE(20));
+  const time = content.readInt32BE(20) * 2 ** 32 + content.readUInt32BE(24);
+  return { zxid: longIn(content, 12), at: Math.min(Math.max(time, 0), maxTimeMs) };
 }
 
 /** The type in the content of a record: see `ZooDefs.OpCode`. */
@@ -75,7 +76,7 @@ export function transactionType(content: Buffer): number {
 
 /** The id of the client's session in the content of a record. */
 export function sessionIn(content: Buffer): bigint {
-  return content.readBigInt64BE(0);
+  return longIn(content, 0);
 }
 
 export function opensSession(content: Buffer): boolean {
@@ -122,20 +123,38 @@ export async function scanLog(
   const hasHeader = hasWholeHeader && logHeader.compare(window.bytes, 0, 4, 0, 4) === 0;
   if (hasWholeHeader) await window.skip(logHeader.length);
   const runs: RecordRun[] = [];
+  // Of most records, only the zxid and the length are read.
+  let open: OpenRun | undefined;
   const end = await forEachRecord(window, (content, from) => {
     visit?.(content);
-    const last = timedZxidIn(content);
-    const about = { last, to: from + content.length + recordFrameBytes, digestAfter: digestIn(content) };
-    const run = runs.at(-1);
-    if (run?.to === from && run.last.zxid + 1n === last.zxid)
-      runs[runs.length - 1] = { ...run, ...about, longestBytes: Math.max(run.longestBytes, content.length) };
-    else if (runs.length < maxRuns) {
-      const hasDigest = opensSession(content) && content.length === transactionHeaderBytes + 4 + digestBytes;
-      const digestBefore = hasDigest ? about.digestAfter : null;
-      runs.push({ first: last, from, digestBefore, longestBytes: content.length, ...about });
+    const zxid = longIn(content, 12);
+    if (open?.to !== from || open.zxid + 1n !== zxid) {
+      if (open !== undefined && runs.length < maxRuns) runs.push(closedRun(open));
+      open = { first: content, last: content, zxid, from, to: from, longestBytes: 0 };
     }
+    open.last = content;
+    open.zxid = zxid;
+    open.to = from + content.length + recordFrameBytes;
+    open.longestBytes = Math.max(open.longestBytes, content.length);
   });
+  if (open !== undefined && runs.length < maxRuns) runs.push(closedRun(open));
   return { kind: 'log', hasHeader, runs, ...end };
+}
+
+/** `first` and `last`: the contents of these records. `zxid`: that of the last one. */
+interface OpenRun {
+  readonly first: Buffer;
+  last: Buffer;
+  zxid: bigint;
+  readonly from: number;
+  to: number;
+  longestBytes: number;
+}
+
+function closedRun({ first, last, from, to, longestBytes }: OpenRun): RecordRun {
+  const hasDigest = opensSession(first) && first.length === transactionHeaderBytes + 4 + digestBytes;
+  const digests = { digestBefore: hasDigest ? digestIn(first) : null, digestAfter: digestIn(last) };
+  return { first: timedZxidIn(first), last: timedZxidIn(last), from, to, longestBytes, ...digests };
 }
 
 export function digestIn(content: Buffer): string | null {
@@ -145,12 +164,13 @@ export function digestIn(content: Buffer): string | null {
     : null;
 }
 
+const leastBytes = recordFrameBytes + transactionHeaderBytes;
+
 /** Calls `visit` with the content and the place of each valid record. After other bytes, it searches the next record. */
 export async function forEachRecord(
   window: ByteWindow,
   visit: (content: Buffer, place: number) => void,
 ): Promise<LogEnd> {
-  const leastBytes = recordFrameBytes + transactionHeaderBytes;
   let [recordEnd, contentEnd, claimedBytes] = [window.place, window.place, 0];
   for (let hasMore = true; ;) {
     if (hasMore && window.held < leastBytes) hasMore = await window.hold(leastBytes);
@@ -159,20 +179,43 @@ export async function forEachRecord(
     if (hasMore && window.held < recordFrameBytes + length)
       hasMore = await window.hold(recordFrameBytes + length);
     const { bytes, at, place, held } = window;
-    const content = length === 0 ? null : validContent(bytes, at, length);
-    if (content !== null) {
-      visit(content, place);
-      window.at += recordFrameBytes + length;
+    visitHeldRecords(window, visit);
+    if (window.at > at) {
       [recordEnd, contentEnd, claimedBytes] = [window.place, window.place, 0];
       continue;
     }
     if (place === recordEnd && held >= recordPrefixBytes) claimedBytes = bytes.readUInt32BE(at + 8);
-    let zeros = 0;
-    while (zeros < held && bytes[at + zeros] === 0) zeros += 1;
+    const zeros = zerosAt(bytes, at);
     if (zeros === 0) contentEnd = place + 1;
     // The length of a record is not zero, so a record begins at most 11 zeros before other bytes.
     window.at += Math.max(1, zeros - (recordPrefixBytes - 1));
   }
+}
+
+/** Up to the first bytes that are no whole and valid record. */
+function visitHeldRecords(window: ByteWindow, visit: (content: Buffer, place: number) => void): void {
+  while (window.held >= leastBytes) {
+    const length = plausibleLength(window.bytes, window.at);
+    const content = length === 0 ? null : validContent(window.bytes, window.at, length);
+    if (content === null) return;
+    visit(content, window.place);
+    window.at += recordFrameBytes + length;
+  }
+}
+
+const zeroBlock = Buffer.alloc(4096);
+
+/** How many zeros begin here. A log ends with up to 64 MB of them. */
+function zerosAt(bytes: Buffer, start: number): number {
+  let at = start;
+  while (bytes[at] === 0)
+    at +=
+      (at - start) % zeroBlock.length === 0 &&
+      at > start &&
+      zeroBlock.equals(bytes.subarray(at, at + zeroBlock.length))
+        ? zeroBlock.length
+        : 1;
+  return at - start;
 }
 
 /** The length of the content if a record can begin here, otherwise 0. */

@@ -26,18 +26,25 @@ export async function scanSnapshot(name: string, chunks: AsyncIterable<Buffer>):
   let [sum, tail]: [number, Buffer] = [1, Buffer.alloc(0)];
   try {
     for await (const chunk of uncompressed(name, chunks)) {
-      const bytes = Buffer.concat([tail, chunk]);
+      const isShort = chunk.length < snapshotTailBytes;
+      const bytes = isShort ? Buffer.concat([tail, chunk]) : chunk;
+      if (!isShort) sum = adler32(tail, sum);
       tail = bytes.subarray(-snapshotTailBytes);
       sum = adler32(bytes.subarray(0, bytes.length - tail.length), sum);
     }
   } catch (error) {
     if (error instanceof FormatError || zlibCode(error) === 'Z_BUF_ERROR') return { kind: 'incomplete' };
-    if (error instanceof SnappyError || zlibCode(error) !== null) return { kind: 'corrupt' };
+    if (isCompressionFault(error)) return { kind: 'corrupt' };
     throw error;
   }
   if (!endsWithSeal(tail, tail.length)) return { kind: 'incomplete' };
   const isRight = adler32(tail.subarray(0, -sealBytes), sum) === tail.readUInt32BE(tail.length - 9);
   return isRight ? { kind: 'snapshot', tail } : { kind: 'corrupt' };
+}
+
+/** Whether {@link uncompressed} has met bytes that its method can't unpack. */
+export function isCompressionFault(error: unknown): boolean {
+  return error instanceof SnappyError || zlibCode(error) !== null;
 }
 
 /** Null for an error that zlib has not raised. */

@@ -78,6 +78,7 @@ function fieldEnd({ bytes, at }: ByteWindow, offset: number): number {
 
 /** Visits the znodes that the window holds. Returns how many bytes it must hold to go on, or 0 after the last znode. */
 function visitHeld(window: ByteWindow, visitor: SnapshotVisitor): number {
+  const view = new DataView(window.bytes.buffer, window.bytes.byteOffset, window.bytes.length);
   for (;;) {
     const { bytes, at, held } = window;
     if (held < 4) return 4;
@@ -92,27 +93,52 @@ function visitHeld(window: ByteWindow, visitor: SnapshotVisitor): number {
     const dataEnd = fieldEnd(window, pathEnd);
     if (held < dataEnd + statBytes) return dataEnd + statBytes;
     window.at += dataEnd + statBytes;
-    const place = at + dataEnd;
-    visitor.znode({
-      path,
-      data: bytes.subarray(at + pathEnd + 4, place),
-      isNull: bytes.readInt32BE(at + pathEnd) < 0,
-      aclKey: bytes.readBigInt64BE(place),
-      stat: statIn(new DataView(bytes.buffer, bytes.byteOffset + place + 8)),
-    });
+    visitor.znode(new HeldZnode(path, bytes, view, at + pathEnd, at + dataEnd));
   }
 }
 
-function statIn(view: DataView): ZnodeStat {
-  return {
-    czxid: view.getBigInt64(0),
-    mzxid: view.getBigInt64(8),
-    pzxid: view.getBigInt64(52),
-    ctime: view.getBigInt64(16),
-    mtime: view.getBigInt64(24),
-    version: view.getInt32(32),
-    cversion: view.getInt32(36),
-    aversion: view.getInt32(40),
-    ephemeralOwner: view.getBigInt64(44),
-  };
+/** Most visitors want only some znodes, or some fields. So each field is read when it is asked for. */
+class HeldZnode implements StoredZnode {
+  readonly path: string;
+  readonly #bytes: Buffer;
+  readonly #view: DataView;
+  /** The places of the length of its data, and of the key of its access list. */
+  readonly #dataAt: number;
+  readonly #keyAt: number;
+
+  constructor(path: string, bytes: Buffer, view: DataView, dataAt: number, keyAt: number) {
+    this.path = path;
+    this.#bytes = bytes;
+    this.#view = view;
+    this.#dataAt = dataAt;
+    this.#keyAt = keyAt;
+  }
+
+  get data(): Buffer {
+    return this.#bytes.subarray(this.#dataAt + 4, this.#keyAt);
+  }
+
+  get isNull(): boolean {
+    return this.#view.getInt32(this.#dataAt) < 0;
+  }
+
+  get aclKey(): bigint {
+    return this.#view.getBigInt64(this.#keyAt);
+  }
+
+  get stat(): ZnodeStat {
+    const view = this.#view;
+    const at = this.#keyAt + 8;
+    return {
+      czxid: view.getBigInt64(at),
+      mzxid: view.getBigInt64(at + 8),
+      pzxid: view.getBigInt64(at + 52),
+      ctime: view.getBigInt64(at + 16),
+      mtime: view.getBigInt64(at + 24),
+      version: view.getInt32(at + 32),
+      cversion: view.getInt32(at + 36),
+      aversion: view.getInt32(at + 40),
+      ephemeralOwner: view.getBigInt64(at + 44),
+    };
+  }
 }

@@ -1,5 +1,6 @@
 // What a transaction does to znodes (`zookeeper.jute`, the same from 3.4 to 3.10).
 
+import { longIn } from './byte-window.js';
 import { transactionHeaderBytes, transactionType } from './log-format.js';
 
 /** From `ZooDefs.OpCode`. */
@@ -47,11 +48,12 @@ export type Operation = { readonly type: number; readonly path: string } & (
 
 /** Reads the fields of a record in their order. Throws a `RangeError` at its end. */
 class Fields {
-  at = 0;
+  at: number;
   readonly #bytes: Buffer;
 
-  constructor(bytes: Buffer) {
+  constructor(bytes: Buffer, at = 0) {
     this.#bytes = bytes;
+    this.at = at;
   }
 
   flag(): boolean {
@@ -63,12 +65,17 @@ class Fields {
   }
 
   long(): bigint {
-    return this.#bytes.readBigInt64BE((this.at += 8) - 8);
+    return longIn(this.#bytes, (this.at += 8) - 8);
   }
 
   buffer(): Buffer {
+    return this.#bytes.subarray(this.#skipField(), this.at);
+  }
+
+  /** Returns the place of its content. */
+  #skipField(): number {
     const length = Math.max(0, this.int());
-    return this.#bytes.subarray(this.at, (this.at += length));
+    return (this.at += length) - length;
   }
 
   isNullNext(): boolean {
@@ -77,7 +84,7 @@ class Fields {
 
   /** The root is the empty path, as in a snapshot. */
   path(): string {
-    const path = this.buffer().toString();
+    const path = this.#bytes.toString('utf8', this.#skipField(), this.at);
     return path === '/' ? '' : path;
   }
 
@@ -85,8 +92,8 @@ class Fields {
     const from = this.at;
     for (let left = this.int(); left > 0; left -= 1) {
       this.int();
-      this.buffer();
-      this.buffer();
+      this.#skipField();
+      this.#skipField();
     }
     return this.#bytes.subarray(from, this.at);
   }
@@ -105,11 +112,24 @@ export function aclIn(bytes: Buffer): readonly AclEntry[] {
 /** Empty for a transaction of another type, for a refused `multi`, and for one of a version before 3.4. */
 export function operationsIn(content: Buffer): readonly Operation[] {
   try {
-    return operationsOf(transactionType(content), new Fields(content.subarray(transactionHeaderBytes)));
+    return operationsOf(transactionType(content), new Fields(content, transactionHeaderBytes));
   } catch (error) {
     if (error instanceof RangeError) return [];
     throw error;
   }
+}
+
+/** The ephemeral znodes that the end of a session removes. A leader logs them from 3.6 (`CloseSessionTxn`); otherwise this is empty. */
+export function endedEphemeralsIn(content: Buffer): readonly string[] {
+  const [body, paths]: [Fields, string[]] = [new Fields(content, transactionHeaderBytes), []];
+  try {
+    for (let left = body.int(); left > 0; left -= 1) paths.push(body.path());
+  } catch (error) {
+    if (error instanceof RangeError) return [];
+    throw error;
+  }
+  // With `closeSessionTxn.enabled=false`, these bytes are the digest.
+  return paths.every((path) => path.startsWith('/')) ? paths : [];
 }
 
 /** `KeeperException.Code`. */
@@ -119,7 +139,7 @@ const notEmpty = -111;
 export function isRefusedAsNotEmpty(content: Buffer): boolean {
   const type = transactionType(content);
   if (type !== transactionTypes.error && type !== transactionTypes.multi) return false;
-  const body = new Fields(content.subarray(transactionHeaderBytes));
+  const body = new Fields(content, transactionHeaderBytes);
   try {
     const parts = type === transactionTypes.multi ? partsOf(body) : [[type, body] as const];
     return parts.some(([one, fields]) => one === transactionTypes.error && fields.int() === notEmpty);
