@@ -23,6 +23,7 @@ import {
   taskLossField,
   giveUpDiskField,
 } from './run/run-choices.js';
+import { refuseObstacle } from './run/start-obstacle.js';
 import { soakField, chosenSoakMs, withSoak } from './run/soak-option.js';
 import { givenUpDisksIn } from './planning/given-up-disks.js';
 
@@ -66,6 +67,7 @@ export function apply(options: ApplyOptions, operator: Operator = {}): Promise<A
     if (change.kind !== 'ready') return { ...change, plan: withSoak(change.plan, soakMs) };
     const { cluster, hostCheck } = change;
     const review = { ...change.review, plan: withSoak(change.review.plan, soakMs) };
+    await refuseObstacle(cluster.runTasks(review.plan, change.observers), ignore, context.signal);
     if (!(await hasConsent(context, review))) return { kind: 'declined', review };
 
     const givenUpDisks = givenUpDisksIn(review.plan, request.giveUpDisk);

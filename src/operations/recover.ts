@@ -18,6 +18,7 @@ import { concludeRun, type RunOutcome } from './run/conclude-run.js';
 import { type Declined, hasConsent } from './run/consent.js';
 import { announceRun, beginRun } from './run/drive-run.js';
 import { notifyFields, productionLoad } from './run/run-choices.js';
+import { refuseObstacle } from './run/start-obstacle.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
@@ -25,6 +26,8 @@ const requestSchema = z.strictObject({
   ...notifyFields,
   /** The cluster file. Default: `succession.yaml` in the current folder. */
   cluster: lineSchema.optional(),
+  /** `operator`: go on although the operator of the StatefulSet is not seen to be paused. */
+  ignore: z.array(z.literal('operator')).readonly().default([]),
   /** Return the plan, and change nothing. */
   dryRun: z.boolean().default(false),
 });
@@ -49,6 +52,7 @@ export function recover(options: RecoverOptions, operator: Operator = {}): Promi
     const annotated = { plan: planned.plan, notes: planned.notes, assumesHealth: false };
     if (fields.dryRun) return { kind: 'planned', ...annotated };
     const review = { ...annotated, cluster: planned.cluster.name, risks: confirmedRisks(planned.plan) };
+    await refuseObstacle(planned.cluster.runTasks(planned.plan, []), fields.ignore, context.signal);
     if (!(await hasConsent(context, review))) return { kind: 'declined', review };
     return runRecovery(context, planned, fields, file);
   });
@@ -92,7 +96,7 @@ async function runRecovery(
     plan,
     settings: cluster.settingsFor(plan),
     servers: { kind: 'live', cluster, observers: [] },
-    choices: { backup: true, ignore: [], load: productionLoad, notify: fields },
+    choices: { backup: true, ignore: fields.ignore, load: productionLoad, notify: fields },
     clusterFile: resolve(file),
   });
   return concludeRun(context, folder, end);

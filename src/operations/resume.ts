@@ -30,6 +30,7 @@ import {
   giveUpDiskField,
 } from './run/run-choices.js';
 import { soakField } from './run/soak-option.js';
+import { refuseObstacle } from './run/start-obstacle.js';
 import { makeStateFolder } from './state-folder.js';
 import { clusterFileOfRun } from './trusted-files.js';
 import { machinesNow } from '../engine/journal/moves.js';
@@ -127,6 +128,8 @@ async function continueRun(
     const choices = await continuedChoices(context, folder, state, { ...request, giveUpDisk });
     // An operation that finds the run busy changes nothing, not even its recipients.
     if (await isWorkedOn(folder.path)) return { kind: 'busy', run: folder.run };
+    if (kind !== 'restore')
+      await refuseObstacle(cluster.runTasks(state.plan, state.observers), choices.ignore, context.signal);
     const losses = await decideOnLosses(context, { cluster, state }, direction, request);
     if (losses.kind !== 'agreed') return { ...losses, run: folder.run };
     await saveRecipients(folder, request);

@@ -35,6 +35,7 @@ interface RecoverCommandOptions extends NotifyOptions {
   readonly takeOver: readonly string[];
   readonly allowDamagedSource?: true;
   readonly ignoreLogs?: true;
+  readonly ignore?: 'operator';
   readonly dryRun?: true;
   readonly confirm?: string;
 }
@@ -79,6 +80,12 @@ export function recoverCommand(program: Program): Command {
     .option(
       '--ignore-logs',
       'go on although the log of a stopped server names a cause that would keep it down',
+    )
+    .addOption(
+      new Option(
+        '--ignore <check>',
+        'go on although the operator of a StatefulSet is not seen to be paused',
+      ).choices(['operator']),
     )
     .option('--dry-run', 'show the disks and the plan, and change nothing')
     .option('--confirm <name>', 'name of the cluster, to accept the outage and the loss of writes')
@@ -135,7 +142,8 @@ export function recoverCommand(program: Program): Command {
       } = options;
       const source = { fromDisk, fromBackup, fromFolder, fromFile, before, beforeDelete, allowDamagedSource };
       const wanted = { cluster, gone, replace, takeOver, sessions, ignoreLogs, dryRun, ...source };
-      const request = { ...wanted, notifyCommand, notifyUrl, home: context.home, signal };
+      const ignore = options.ignore === undefined ? [] : [options.ignore];
+      const request = { ...wanted, ignore, notifyCommand, notifyUrl, home: context.home, signal };
       const outcome = unlessFailed(context, await recover(request, { ...operator, confirm }));
       if (outcome.kind === 'declined') throw declinedError();
       if ('run' in outcome) return program.end(await printOutcome(context, outcome));

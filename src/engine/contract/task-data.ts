@@ -112,6 +112,8 @@ export const taskOutputsSchema = z.object({
   restored: restoredZnodesSchema.optional(),
   /** The command that brings back the values which a restore overwrites. */
   restoreWayBack: z.string().optional(),
+  /** How to start the operator of a StatefulSet again, which is paused for the run. */
+  operatorStart: z.object({ words: z.string(), command: z.string().optional() }).optional(),
 });
 
 export type TaskOutputs = z.infer<typeof taskOutputsSchema>;

@@ -37,8 +37,8 @@ export type TaskKind = (typeof taskKinds)[number];
 /** Parts of the kind `checks` that `--ignore` can name alone. */
 export const narrowChecks = ['clients', 'settings'] as const;
 
-/** What `--ignore` names. */
-export type IgnoredName = TaskKind | (typeof narrowChecks)[number];
+/** What `--ignore` names. `operator`: the pause of the operator of a StatefulSet, which no other name includes. */
+export type IgnoredName = TaskKind | (typeof narrowChecks)[number] | 'operator';
 
 interface TaskTraits {
   /** The duration that estimates use when no earlier run has measured this kind. */

@@ -150,6 +150,8 @@ export interface RunGateMoment
 
 /** The tasks of a run, and when they come. The functions must give the same tasks after a `resume`. */
 export interface RunTasks {
+  /** Why no process may begin, resume or roll back this run now. It is asked before the consent. Read-only. */
+  readonly obstacle?: (ignored: readonly IgnoredName[], signal: AbortSignal) => Promise<Failure | null>;
   /** Once, before the first change: read-only checks, audits and backups. */
   beforeRun(): readonly Task[];
   /** Before the steps of a stage, also of the stage that a rollback adds. */

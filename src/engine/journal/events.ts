@@ -60,6 +60,8 @@ const runOptionsSchema = z.object({
   ignore: z.array(z.enum(taskKinds)).readonly(),
   /** The narrower names of `--ignore`. Earlier releases would refuse them in `ignore`. */
   ignoreNarrow: z.array(z.enum(narrowChecks)).readonly().optional(),
+  /** Set after `--ignore operator`. Earlier releases would refuse that name in both lists. */
+  ignoreOperator: z.literal(true).optional(),
   /** Set after `--allow-task-loss`. */
   allowTaskLoss: z.literal(true).optional(),
   /** Set after `--clients-ready`. */

@@ -68,6 +68,7 @@ export const giveUpDiskField = {
 export const ignorableKinds: readonly IgnoredName[] = [
   ...taskKinds.filter((kind) => taskTraits[kind].ignorable),
   ...narrowChecks,
+  'operator',
 ];
 
 /** Throws bad input for a check that can't be ignored. */
@@ -81,7 +82,10 @@ export function ignoredKinds(names: readonly string[]): readonly IgnoredName[] {
 }
 
 /** The options of the journal, with the values of `--notify-command` and `--notify-url`. */
-export interface RunChoices extends Omit<RunOptions, 'notify' | 'ignore' | 'ignoreNarrow'> {
+export interface RunChoices extends Omit<
+  RunOptions,
+  'notify' | 'ignore' | 'ignoreNarrow' | 'ignoreOperator'
+> {
   readonly ignore: readonly IgnoredName[];
   readonly notify: NotifyOptions;
 }
@@ -108,6 +112,7 @@ export function journalOptions({ notify, ...options }: RunChoices): RunOptions {
     ...options,
     ignore: options.ignore.flatMap((name) => taskKinds.filter((kind) => kind === name)),
     ...(ignoreNarrow.length > 0 && { ignoreNarrow }),
+    ...(options.ignore.includes('operator') && { ignoreOperator: true }),
     notify: [
       ...(notify.notifyCommand === undefined ? [] : (['command'] as const)),
       ...(notify.notifyUrl === undefined ? [] : (['url'] as const)),
@@ -172,9 +177,9 @@ export async function continuedChoices(
   state: Pick<RunState, 'options' | 'purpose'>,
   given: FurtherChoices,
 ): Promise<RunChoices> {
-  const { ignoreNarrow = [], ...before } = state.options ?? defaultOptions(state);
+  const { ignoreNarrow = [], ignoreOperator, ...before } = state.options ?? defaultOptions(state);
   const ignore = ignoredKinds(given.ignore);
-  const ended = [...before.ignore, ...ignoreNarrow]
+  const ended = [...before.ignore, ...ignoreNarrow, ...(ignoreOperator ? (['operator'] as const) : [])]
     .filter((kind) => !ignore.includes(kind))
     .map((kind) => `--ignore ${kind}`);
   const saved = await savedRecipients(folder);

@@ -36,6 +36,7 @@ import { backupSection } from './backup-section.js';
 import { serverListSection } from './server-list-values.js';
 import { recoverySections } from '../recovery/recovery-report.js';
 import { connectionStringSection } from './client-facts.js';
+import { operatorSection } from './paused-operator.js';
 import { restoreSections } from '../restore/restore-report.js';
 
 /** Puts the journal, its state and the measured figures together. */
@@ -81,6 +82,7 @@ export function reportDocument(
       ...(extent === 'full' ? referenceSections(report, maxSteps) : []),
       ...connectionStringSection(report),
       ...repairSection(report),
+      ...operatorSection(report),
     ],
   };
   return withValuesAsCode(document, report.settings ?? []);

@@ -12,6 +12,7 @@ import { responsibleWords } from '../status/failure-text.js';
 import type { Answer } from '../text/document.js';
 import { bootWords } from './boot-words.js';
 import { sessionDoubt } from './client-facts.js';
+import { withOperatorStart } from './paused-operator.js';
 import { effectToDo } from './process-effects.js';
 import type { RunReport } from './report.js';
 
@@ -49,7 +50,8 @@ export function toDoAnswer(report: RunReport): Answer {
     case 'finished':
       break;
   }
-  return withDefects(report, withAgents(report, withUpgradeNotes(report, toDoBesideDefects(report))));
+  const usual = withOperatorStart(report, toDoBesideDefects(report));
+  return withDefects(report, withAgents(report, withUpgradeNotes(report, usual)));
 }
 
 function withUpgradeNotes({ upgradeNotes, purpose }: RunReport, other: Answer): Answer {

@@ -74,10 +74,16 @@ const serversSchema = z
 /** What the servers of all pods have in common. */
 export type PodServers = z.infer<typeof serversSchema>;
 
+const ownerSchema = z.strictObject({ apiVersion: z.string(), kind: z.string(), name: z.string() }).readonly();
+
+/** The resource whose operator manages a StatefulSet. */
+export type SetOwner = z.infer<typeof ownerSchema>;
+
 const foundSchema = z
   .strictObject({
     /** A StatefulSet that was created again under the same name has another one. */
     uid: z.string(),
+    owner: ownerSchema.optional(),
     container: objectName,
     /** The pods that should exist, and those that exist or are listed besides. `names`: those on server lines. */
     pods: z

@@ -11,6 +11,7 @@ import { fullQuotaIn } from './quota.js';
 import { kubectlLine } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import { isReady, podState } from '../observe/pod-state.js';
+import { nextPodObstacle } from '../observe/set-obstacles.js';
 import { addHold, deletePod, holdRightsRemedy, markDiskChanged, removeHold } from './end-pod.js';
 import {
   afterFailure,
@@ -86,10 +87,24 @@ async function whyNotHeld({ hosts, address, context }: PodContext): Promise<stri
 /** The second pod ends first: a script that an earlier process has left in it must not run beside the server. */
 export async function releasePod(work: PodContext, pod: Pod, since?: 'ended'): Promise<Unfinished | null> {
   const hasPodEnded = since === 'ended' || pod.metadata.deletionTimestamp !== undefined;
-  const obstacle = (await removeSecondPod(work)) ?? (hasPodEnded ? await claimObstacle(work, pod) : null);
+  const obstacle =
+    (await removeSecondPod(work)) ??
+    (hasPodEnded ? ((await claimObstacle(work, pod)) ?? (await changedSet(work))) : null);
   if (obstacle !== null) return obstacle;
   const answer = await removeHold(work.api, pod);
   return answer.kind === 'failed' ? afterFailure(answer) : null;
+}
+
+/**
+ * The StatefulSet can have changed while the pod was held. With `replicas: 1`, for example, an emptied zk-0 would serve alone.
+ * A change of the size has its own rules for the next pod.
+ */
+async function changedSet({ hosts, context }: PodContext): Promise<Unfinished | null> {
+  if (hosts.resize !== undefined) return null;
+  const answer = await hosts.view(context.signal, 0);
+  if (answer.kind === 'failed') return afterFailure(answer);
+  const obstacle = nextPodObstacle(hosts, answer.value);
+  return obstacle && failed(obstacle.seen, obstacle.remedy);
 }
 
 /** Before each of these deletions, the API server has answered a read. So it is not merely away. */

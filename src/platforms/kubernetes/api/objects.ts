@@ -19,7 +19,13 @@ const metadata = z.object({
   annotations: texts,
   finalizers: listOf(z.string()),
   ownerReferences: listOf(
-    z.object({ kind: z.string(), name: z.string(), uid: z.string(), controller: z.boolean().default(false) }),
+    z.object({
+      apiVersion: z.string().default(''),
+      kind: z.string(),
+      name: z.string(),
+      uid: z.string(),
+      controller: z.boolean().default(false),
+    }),
   ),
 });
 

@@ -29,10 +29,11 @@ export function podConditions(
     return [
       ...setObstacles(hosts, view)
         .slice(0, 1)
-        .map(({ seen }): Condition => ({
+        .map(({ seen, remedy }): Condition => ({
           ...statefulSet,
           state: 'alarm',
           seen,
+          remedy,
           failureCode: 'unexpected-configuration',
         })),
       readyCondition(hosts, view, moment),

@@ -10,6 +10,7 @@ import { shortCacheSeconds } from '../../../servers/member/dns-cache.js';
 import type { PodContainer } from '../api/objects.js';
 import { podsNamedIn, type SetView, wantedPods } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
+import { ownerWords } from './operators.js';
 import { hasOldTemplate, outdatedPods } from './pod-state.js';
 import { votingPods } from './set-hosts.js';
 import { resizeObstacle } from './resize-obstacles.js';
@@ -24,15 +25,25 @@ export function setObstacles(
   const { resize } = cluster;
   const ofLists =
     resize === undefined ? [otherSize, otherNames, ownRollout] : [() => resizeObstacle(resize, view)];
-  const rules: readonly SetRule[] = [operatorOwned, unreadServers, ...ofLists, noClaim, endlessCache];
+  const rules: readonly SetRule[] = [newOwner, unreadServers, ...ofLists, noClaim, endlessCache];
   return rules.flatMap((rule) => rule(cluster, view) ?? []);
 }
 
-const operatorOwned: SetRule = (_, { set }) => {
+/** Why the next pod of a member would have another server list, or other data, than the run expects. */
+export function nextPodObstacle(cluster: SetCluster, view: SetView): MemberFinding | null {
+  return otherSize(cluster, view) ?? otherNames(cluster, view) ?? noClaim(cluster, view);
+}
+
+/** ../under-operator.ts guards a run only if the StatefulSet had its owner when the run began. */
+const newOwner: SetRule = ({ found }, { set }) => {
   const owner = set.metadata.ownerReferences.find(({ controller }) => controller);
-  if (owner === undefined) return null;
-  const seen = `the StatefulSet belongs to the ${owner.kind} ${owner.name}, whose operator stops pods by itself`;
-  return memberFinding('operator-owned', null, seen, `make changes through the ${owner.kind} ${owner.name}`);
+  if (owner === undefined || found.owner !== undefined) return null;
+  return memberFinding(
+    'operator-owned',
+    null,
+    `the StatefulSet now belongs to ${ownerWords(owner)}, whose operator can stop pods`,
+    'pause that operator, and take its entry out of the ownerReferences of the StatefulSet until the run has ended',
+  );
 };
 
 const unreadServers: SetRule = ({ found: { unread, isUnanswered, container } }) => {
@@ -52,16 +63,23 @@ const unreadServers: SetRule = ({ found: { unread, isUnanswered, container } }) 
 export const sizeRemedy =
   'if a run of --replicas is open, resume it. If it was abandoned, end it with --replicas and one of the two sizes. If the size was changed by hand and no pod has restarted since, undo that change in the chart. Otherwise read `succession help kubernetes without-the-run` before you delete a pod';
 
+function sizeRemedyFor(cluster: SetCluster): string {
+  const { owner } = cluster.found;
+  return owner === undefined
+    ? sizeRemedy
+    : `if a run is open, set the size in ${ownerWords(owner)} back to ${votingPods(cluster).length}, and pause its operator when the StatefulSet has that size. Otherwise let the operator finish its change`;
+}
+
 const otherSize: SetRule = (cluster, { set, pods }) => {
   const [voters, wanted] = [addressesIn(votingPods(cluster)), wantedPods(set)];
   const all = [...new Set([...wanted, ...pods.keys()])];
   if (all.length === voters.length && voters.every((voter) => wanted.includes(voter))) return null;
   const seen = `the StatefulSet has replicas: ${wanted.length} and ${pods.size} pods, but the voters are ${formatList(voters)}`;
-  return memberFinding('other-list', null, seen, sizeRemedy);
+  return memberFinding('other-list', null, seen, sizeRemedyFor(cluster));
 };
 
 /** A list in a ConfigMap does not show here. */
-const otherNames: SetRule = (_, view) => {
+const otherNames: SetRule = (cluster, view) => {
   const { set, pods } = view;
   const next = podsNamedIn(set.metadata.name, set.spec.template.spec);
   const [odd] = [...pods].filter(
@@ -70,17 +88,34 @@ const otherNames: SetRule = (_, view) => {
   );
   if (odd === undefined) return null;
   const seen = `the new template names ${formatList(next) || 'no pod'}, and that of ${odd[0]} names other pods, so a restart would change the server list`;
-  return memberFinding('other-list', null, seen, sizeRemedy);
+  return memberFinding('other-list', null, seen, sizeRemedyFor(cluster));
 };
 
-const ownRollout: SetRule = (_, view) => {
+/** A rollout waits for a pod that a run holds. An operator's resource has no value for the update strategy. */
+function rolloutRemedy({ kubernetes: place, found }: SetCluster): string {
+  const wait = 'wait for the end of that rollout';
+  if (found.owner === undefined)
+    return `${wait}. If it is stuck, set the update strategy OnDelete in the chart`;
+  const patch = JSON.stringify({ spec: { updateStrategy: { type: 'OnDelete', rollingUpdate: null } } });
+  const halt = kubectlLine(
+    place,
+    'patch',
+    'statefulset',
+    place.statefulSet,
+    '--type=merge',
+    `--patch=${patch}`,
+  );
+  return `${wait}. If it is stuck, or a run holds a pod, pause the operator, and set OnDelete until the run has ended: ${halt}`;
+}
+
+const ownRollout: SetRule = (cluster, view) => {
   const old = outdatedPods(view);
   if (view.set.spec.updateStrategy.type === 'OnDelete' || old.length === 0) return null;
   return memberFinding(
     'rollout',
     null,
     `the StatefulSet rolls out a new template by itself, and will still stop ${formatList(old)}`,
-    'wait for the end of that rollout. If it is stuck, set the update strategy OnDelete in the chart',
+    rolloutRemedy(cluster),
   );
 };
 
