@@ -402,10 +402,15 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
   'operator-owned': {
     meaning:
-      'On Kubernetes: an operator owns the StatefulSet. It can stop pods at any time, so no run begins.',
+      'On Kubernetes: an operator owns the StatefulSet. It can replace pods at any time, so a restart, a rebuild and a recovery need it paused. They stop if it acts. `backup` and `restore` need no pause.',
     cause: 'The ensemble was created from a custom resource.',
-    evidence: 'The `ownerReferences` of the StatefulSet.',
-    remedy: ['Make the change in that resource. `succession status` works as usual.'],
+    evidence:
+      'The `ownerReferences` of the StatefulSet, and that resource or the Deployment of the operator.',
+    remedy: [
+      'Pause the operator as `succession status` says. The report of the run says how to start it again.',
+      'If Succession can’t see the pause, add `--ignore operator`, also to `resume` and `rollback`.',
+      'Change the size in that resource: `--replicas` is refused.',
+    ],
   },
   'deleted-claim': {
     meaning:

@@ -22,6 +22,7 @@ import { type ApiFailure, kubectlLine } from '../api/kubectl.js';
 import type { PodContainer } from '../api/objects.js';
 import { ordinalOf, podInName, podNamesIn, readSet, type SetView, wantedPods } from '../api/read-set.js';
 import type { FoundSet, PodServers, SetCluster, SetFile } from '../cluster-file.js';
+import { operatorOwner } from '../observe/operators.js';
 import { hasJustRestarted, podState } from '../observe/pod-state.js';
 import { clusterSpecOfSet } from '../observe/set-hosts.js';
 
@@ -71,13 +72,18 @@ export async function findSet(
     else if (why.unread === undefined) why = { unread: without[0]?.reason };
   }
   const found = {
-    uid: view.set.metadata.uid,
+    ...identityOfSet(view),
     container: likely,
     pods: podsOf(view, []),
     servers: null,
     ...why,
   };
   return { ok: true, value: { ...file, found } };
+}
+
+function identityOfSet({ set }: SetView): Pick<FoundSet, 'uid' | 'owner'> {
+  const owner = operatorOwner(set);
+  return { uid: set.metadata.uid, ...(owner && { owner }) };
 }
 
 /** `missed` gets the hosts whose command had no answer. A missing right or shell is an answer. */
@@ -127,7 +133,7 @@ async function withServers(
   signal: AbortSignal,
 ): Promise<SetCluster> {
   const servers = serversLike(file, model);
-  const found = { uid: view.set.metadata.uid, container, pods: podsOf(view, members), servers };
+  const found = { ...identityOfSet(view), container, pods: podsOf(view, members), servers };
   const cluster = clusterSpecOfSet({ ...file, found });
   let unread: string | undefined;
   for (const { asked } of members) {
