@@ -32,6 +32,8 @@ export { recover, type RecoverOptions, type RecoverOutcome } from './operations/
 export { rehearse, type RehearseOptions, type RehearseOutcome } from './operations/rehearse.js';
 export { resume, type ResumeOptions, type ResumeOutcome, rollback } from './operations/resume.js';
 export { status, type StatusOptions, type StatusOutcome } from './operations/status.js';
+export { tree, type TreeOptions, type TreeOutcome } from './operations/tree.js';
+export type { TreeSummary } from './output/tree/tree-schema.js';
 export {
   verifyBackup,
   type VerifyBackupOptions,

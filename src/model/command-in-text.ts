@@ -1,13 +1,13 @@
 // Finds the commands of Succession in texts for people, such as "First start it: succession apply --restart zk1."
 
 const names =
-  'apply|approve|agents|audit|backups|backup|completion|explain|help|init|lab|plan|rehearse|restore|resume|rollback|recover|runs|show|status|verify|watch';
+  'apply|approve|agents|audit|backups|backup|completion|explain|help|history|init|lab|plan|rehearse|restore|resume|rollback|recover|runs|show|status|tree|verify|watch';
 
 /** A word of a shell. The punctuation at its end belongs to the sentence. */
 const word = /(?:'[^'\n]*'|\\'|[\w@%+=/]|[.,:-](?=[\w@%+=/.-]))+/.source;
 
 /** The name of a run, a file, or the path of a znode. */
-const argument = `${/\d{8}-\d{6}-\w+|FILE|RUN/.source}|(?<=restore )(?='?/|PATH)${word}`;
+const argument = `${/\d{8}-\d{6}-\w+|FILE|RUN/.source}|(?<=(?:restore|tree|history) )(?='?/|PATH)${word}`;
 
 /**
  * A command, up to its last option and the value of that. Not after a folder. The first group is the name of the command. A word of

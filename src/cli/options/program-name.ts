@@ -41,10 +41,12 @@ const withClusterFile: readonly string[] = [
   'apply',
   'audit',
   'backup',
+  'history',
   'plan',
   'recover',
   'restore',
   'status',
+  'tree',
 ];
 
 /** The fields of results and events that have a text of the operator or of a host. So have paths, and warnings about `--while-stopped`. */

@@ -15,6 +15,7 @@ import { agentsReportSchema } from '../../output/status/agents.js';
 import { explanationSchema, explanationsSchema } from '../../output/status/failure-pages.js';
 import { logExplanationSchema } from '../../output/status/log-explanation.js';
 import { statusSchema } from '../../output/status/status-schema.js';
+import { treeSchema } from '../../output/tree/tree-schema.js';
 import { planSchema } from '../../planner/plan.js';
 import { verificationSchema } from '../../planner/verify/verification.js';
 import { runsSchema } from '../commands/runs.js';
@@ -34,6 +35,7 @@ const documentSchemas: Readonly<Record<string, z.ZodType>> = {
   audit: auditSchema,
   backup: savedBackupSchema,
   backups: backupListSchema,
+  tree: treeSchema,
   agents: agentsReportSchema,
   runs: runsSchema,
   notification: notificationSchema,

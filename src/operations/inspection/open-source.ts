@@ -5,6 +5,7 @@ import { ownNode } from '../../clients/zookeeper/access.js';
 import { spell } from '../../engine/contract/next-command.js';
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
+import { capital } from '../../model/wording.js';
 import { rankedDisks } from '../../planner/recovery/choose-disk.js';
 import type { PastMoment, SourcePlace } from '../../planner/recovery/recovery.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
@@ -54,6 +55,8 @@ export interface OpenedSource {
   readonly cluster: { readonly file: string; readonly live: LiveCluster } | null;
   /** The top of Succession's own znodes. */
   readonly ownNode: string;
+  /** False: an archive is cut off, or differs from its manifest. */
+  readonly isIntact: boolean;
   /** What the result must say about the source, a sentence each. */
   readonly warnings: readonly string[];
 }
@@ -108,6 +111,7 @@ export async function openSource(
     wanted,
     cluster: { file, live },
     ownNode: ownNode(live.reach),
+    isIntact: true,
     warnings,
   };
 }
@@ -120,11 +124,27 @@ async function openLocal(
     readonly before?: PastMoment | undefined;
   },
 ): Promise<OpenedSource> {
-  const files = await openLocalBackup(wanted.path, signal, say);
+  const damages: string[] = [];
+  const files = await openLocalBackup(wanted.path, signal, say, (clause) => void damages.push(clause));
   refuseIfAborted(signal);
-  if (files.kind === 'unknown') throw badInput(`${files.reason}.`, `  What helps: ${files.remedy}.`);
+  // The first damage causes the others.
+  const warnings = damages
+    .slice(0, 1)
+    .map((clause) => `${wanted.path} ${clause}. Only what is left of it is read.`);
+  if (files.kind === 'unknown')
+    throw badInput(
+      `${files.reason}.`,
+      ...[...warnings, `${capital(files.remedy)}.`].map((line) => `  ${line}`),
+    );
   const place = { kind: files.form, path: wanted.path };
-  return { disks: [{ place, files }], wanted, cluster: null, ownNode: ownNode({}), warnings: [] };
+  return {
+    disks: [{ place, files }],
+    wanted,
+    cluster: null,
+    ownNode: ownNode({}),
+    isIntact: damages.length === 0,
+    warnings,
+  };
 }
 
 /** A text says why there are no files. */

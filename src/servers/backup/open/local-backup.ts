@@ -21,7 +21,7 @@ import {
   readingProgress,
   type DiskUnknown,
 } from '../../storage/disk/read-disk.js';
-import { localFile, type LocalFile, LocalBackupError } from './local-file.js';
+import { localFile, type LocalFile, LocalBackupError, type OnDamage } from './local-file.js';
 import { checkedManifest } from './check-manifest.js';
 import { folderFiles } from './folder-files.js';
 import { ScratchFile } from './scratch-file.js';
@@ -48,11 +48,12 @@ class UnpackedFile extends ScratchFile {
   disk: Promise<LocalBackup> | null = null;
 }
 
-/** `from`: a path, or a stream. Never throws because of a file. */
+/** `from`: a path, or a stream. Without `onDamage`, a damaged archive is refused. Never throws because of a file. */
 export async function openLocalBackup(
   from: string | BackupStream,
   signal: AbortSignal,
   say?: ReadingOptions['say'],
+  onDamage?: OnDamage,
 ): Promise<LocalBackup | UnreadableBackup> {
   const name = typeof from === 'string' ? from : from.name;
   const unpacked = sharedByOperation(UnpackedFile, `archive ${name}`, () => new UnpackedFile());
@@ -65,7 +66,8 @@ export async function openLocalBackup(
     const { unpackFile } = await import('./unpack-file.js');
     const bytes = untilStopped(chunks, signal, readingProgress(`${name}: unpacked`, size, say));
     try {
-      return await diskOf(name, 'file', await unpackFile({ path: name, changedAt }, bytes, unpacked), signal);
+      const files = await unpackFile({ path: name, changedAt }, bytes, unpacked, onDamage);
+      return await diskOf(name, 'file', files, signal, onDamage);
     } finally {
       void bytes.return(undefined);
     }
@@ -74,7 +76,7 @@ export async function openLocalBackup(
     if (typeof from !== 'string') return await unpack(from.chunks, 0, Date.now());
     if (unpacked.disk !== null) return await unpacked.disk;
     const stats = await stat(from);
-    if (stats.isDirectory()) return await diskOf(name, 'folder', await folderFiles(from), signal);
+    if (stats.isDirectory()) return await diskOf(name, 'folder', await folderFiles(from), signal, onDamage);
     if (!stats.isFile())
       throw new LocalBackupError(
         'is no file and no folder',
@@ -105,9 +107,14 @@ async function diskOf(
   form: LocalBackup['form'],
   all: readonly LocalFile[],
   signal: AbortSignal,
+  onDamage: OnDamage | undefined,
 ): Promise<LocalBackup> {
   const own = await serverFiles(all);
-  const manifest = await checkedManifest(all, own);
+  const manifest = await checkedManifest(all, own).catch((error: unknown) => {
+    if (onDamage === undefined || !(error instanceof LocalBackupError)) throw error;
+    onDamage(error.message);
+    return null;
+  });
   const byName = new Map(own.map((file) => [basename(file.path), file]));
   const files = own.flatMap(({ path, size, bytes, changedAt, identity }) => {
     const named = parseFileName(basename(path));

@@ -22,6 +22,9 @@ export class LocalBackupError extends Error {
   }
 }
 
+/** For a reader that takes what is left of damaged files. `clause`: as the message of a {@link LocalBackupError}. */
+export type OnDamage = (clause: string) => void;
+
 export const chunkBytes: number = 1024 ** 2;
 /** A server without autopurge has some thousand files. */
 export const maxLocalFiles = 100_000;

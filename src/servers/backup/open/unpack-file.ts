@@ -7,7 +7,7 @@ import { extract, type Header } from 'tar-stream';
 import { invariant } from '../../../model/invariant.js';
 import { parseFileName } from '../../storage/disk/disk-files.js';
 import { zlibCode } from '../../storage/formats/snapshot-format.js';
-import { chunkBytes, type LocalFile, LocalBackupError, maxLocalFiles } from './local-file.js';
+import { chunkBytes, type LocalFile, LocalBackupError, maxLocalFiles, type OnDamage } from './local-file.js';
 import { withFormat } from './detect-format.js';
 import { ScratchFile } from './scratch-file.js';
 
@@ -20,12 +20,14 @@ export async function unpackFile(
   about: Pick<LocalFile, 'path' | 'changedAt'>,
   bytes: AsyncIterable<Buffer>,
   scratch: ScratchFile,
+  onDamage?: OnDamage,
 ): Promise<readonly LocalFile[]> {
   const outer = await withFormat(bytes);
-  const { form, chunks } = outer.form === 'gzip' ? await withFormat(gunzipped(outer.chunks)) : outer;
+  const { form, chunks } =
+    outer.form === 'gzip' ? await withFormat(gunzipped(outer.chunks, onDamage)) : outer;
   switch (form) {
     case 'tar':
-      return unpackTar(chunks, scratch);
+      return unpackTar(chunks, scratch, onDamage);
     case 'snapshot':
     case 'snappy':
     case 'log':
@@ -52,7 +54,16 @@ export async function unpackFile(
   }
 }
 
-async function* gunzipped(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+/** Without `onDamage`, throws {@link LocalBackupError}. */
+function reportDamage(clause: string, onDamage: OnDamage | undefined): void {
+  if (onDamage === undefined) throw new LocalBackupError(clause, otherCopy);
+  onDamage(clause);
+}
+
+async function* gunzipped(
+  chunks: AsyncIterable<Buffer>,
+  onDamage: OnDamage | undefined,
+): AsyncGenerator<Buffer> {
   try {
     const gunzip = createGunzip({ chunkSize: chunkBytes / 4 });
     // An error of either stream reaches the reader of the last one.
@@ -60,16 +71,17 @@ async function* gunzipped(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer>
   } catch (error) {
     const code = zlibCode(error);
     if (code === null) throw error;
-    throw new LocalBackupError(
-      code === 'Z_BUF_ERROR' ? 'is cut off' : 'is damaged: gzip can’t unpack it',
-      otherCopy,
-    );
+    reportDamage(code === 'Z_BUF_ERROR' ? 'is cut off' : 'is damaged: gzip can’t unpack it', onDamage);
   }
 }
 
 const blockBytes = 512;
 
-async function unpackTar(chunks: AsyncIterable<Buffer>, scratch: ScratchFile): Promise<readonly LocalFile[]> {
+async function unpackTar(
+  chunks: AsyncIterable<Buffer>,
+  scratch: ScratchFile,
+  onDamage: OnDamage | undefined,
+): Promise<readonly LocalFile[]> {
   const entries = extract();
   const source = Readable.from(chunks, { objectMode: false });
   let [readBytes, contentEnd] = [0, 0];
@@ -85,7 +97,7 @@ async function unpackTar(chunks: AsyncIterable<Buffer>, scratch: ScratchFile): P
   try {
     for await (const entry of entries) {
       contentEnd = entry.offset + blockBytes * (1 + Math.ceil(entry.header.size / blockBytes));
-      const file = await fileOf(entry.header, buffersOf(entry), files, scratch);
+      const file = await fileOf(entry.header, buffersOf(entry, onDamage), files, scratch);
       if (file !== null) files.set(file.path, file);
       if (files.size > maxLocalFiles)
         throw new LocalBackupError(`has more than ${maxLocalFiles} files`, unpackByHand, 'not-judged');
@@ -94,19 +106,27 @@ async function unpackTar(chunks: AsyncIterable<Buffer>, scratch: ScratchFile): P
   } catch (error) {
     if (error instanceof LocalBackupError || error === source.errored || !(error instanceof Error))
       throw error;
-    throw new LocalBackupError(`is cut off or damaged: ${error.message}`, otherCopy);
+    reportDamage(`is cut off or damaged: ${error.message}`, onDamage);
   } finally {
     source.destroy();
   }
   // Without the empty blocks at its end, an archive can lack whole files.
-  if (readBytes <= contentEnd) throw new LocalBackupError('is cut off', otherCopy);
+  if (readBytes <= contentEnd) reportDamage('is cut off', onDamage);
   return [...files.values()];
 }
 
-async function* buffersOf(chunks: AsyncIterable<unknown>): AsyncGenerator<Buffer> {
-  for await (const chunk of chunks) {
-    invariant(Buffer.isBuffer(chunk), 'an entry of an archive has bytes');
-    yield chunk;
+async function* buffersOf(
+  chunks: AsyncIterable<unknown>,
+  onDamage: OnDamage | undefined,
+): AsyncGenerator<Buffer> {
+  try {
+    for await (const chunk of chunks) {
+      invariant(Buffer.isBuffer(chunk), 'an entry of an archive has bytes');
+      yield chunk;
+    }
+  } catch (error) {
+    if (onDamage === undefined) throw error;
+    onDamage('is cut off');
   }
 }
 

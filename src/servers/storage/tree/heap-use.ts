@@ -20,6 +20,11 @@ const bytesPerZnode = 280;
 const bytesPerParent = 110;
 export const smallRegionBytes = 1024 ** 2;
 
+/** Without its value. */
+export function znodeHeapBytes(path: string): number {
+  return bytesPerZnode + 2 * path.length - path.lastIndexOf('/');
+}
+
 /** No object lies in two regions, unless it is larger than half of one. It then shares its regions with no other. */
 function lostInRegions(valueBytes: number): number {
   const bytes = valueBytes + 16;
@@ -41,7 +46,7 @@ export class HeapCount implements HeapUse {
   }
 
   addZnode(path: string, valueBytes: number, sign = 1): void {
-    this.bytes += sign * (bytesPerZnode + 2 * path.length - path.lastIndexOf('/'));
+    this.bytes += sign * znodeHeapBytes(path);
     this.addValue(valueBytes, sign);
   }
 

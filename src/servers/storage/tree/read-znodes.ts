@@ -8,7 +8,7 @@ import { type DiskUnknown, unknownBecause } from '../disk/read-disk.js';
 import type { FilePart } from '../disk/transaction-chain.js';
 import { FormatError } from '../formats/byte-window.js';
 import { sessionIn, timedZxidIn, transactionType } from '../formats/log-format.js';
-import type { SnapshotVisitor } from '../formats/snapshot-tree.js';
+import type { SnapshotVisitor, StoredZnode } from '../formats/snapshot-tree.js';
 import {
   type AclEntry,
   aclIn,
@@ -41,8 +41,22 @@ export interface ZnodeQuery<Value> {
   readonly wants: (path: string) => boolean;
   /** What to keep of a value, such as a copy or a checksum. `data` is a part of a large buffer. */
   readonly keep: (data: Buffer | null) => Value;
-  /** Gets each wanted znode once, in no order. After an unknown result, it has not got all. `session`: the owner, if it is ephemeral. */
+  /**
+   * Gets each wanted znode once. After an unknown result, it has not got all. `session`: the owner, if it is ephemeral.
+   * If its ancestors are wanted too, a znode comes before its children, and its whole subtree before its next sibling.
+   */
   readonly visit: (znode: FullZnode<Value>, session: bigint) => void;
+  readonly observer?: ReplayObserver;
+}
+
+/** For what a {@link FullZnode} lacks. */
+export interface ReplayObserver {
+  /** Gets each transaction after the snapshot, before any znode. */
+  record(content: Buffer, operations: readonly Operation[]): void;
+  /** Gets each wanted znode of the snapshot. */
+  stored(znode: StoredZnode): void;
+  /** The transaction `zxid` has closed the session of this wanted ephemeral znode. */
+  ended(path: string, zxid: bigint): void;
 }
 
 /** `needed`: as in `DiskContent`. Never throws because of a host or a file. */
@@ -98,6 +112,8 @@ type Write<Value, Creation = unknown> =
 /** `changed`: the logs change these fields of a znode of the snapshot. `session`: the owner of an ephemeral znode. */
 type Logged<Value> = Write<Value, { readonly session: bigint }>;
 
+type Created<Value> = Extract<Logged<Value>, { readonly kind: 'created' }>;
+
 const deleted = { kind: 'deleted' } as const;
 const lives = {
   persistent: { kind: 'persistent' },
@@ -109,7 +125,10 @@ const lives = {
 class ZnodeReplay<Value> {
   readonly #query: ZnodeQuery<Value>;
   readonly #logged = new Map<string, Logged<Value>>();
-  readonly #closed = new Set<bigint>();
+  /** The zxid that has closed each session. */
+  readonly #closed = new Map<bigint, bigint>();
+  /** By the path of their parent: the created znodes that are not visited yet. */
+  readonly #created = new Map<string, Created<Value>[]>();
   readonly #aclOf = sharedAcls();
   #zxid: bigint;
 
@@ -123,42 +142,70 @@ class ZnodeReplay<Value> {
     const { zxid } = timedZxidIn(content);
     if (zxid <= this.#zxid) return;
     this.#zxid = zxid;
-    if (transactionType(content) === transactionTypes.closeSession) this.#closed.add(sessionIn(content));
-    for (const operation of operationsIn(content)) {
+    if (transactionType(content) === transactionTypes.closeSession && !this.#closed.has(sessionIn(content)))
+      this.#closed.set(sessionIn(content), zxid);
+    const operations = operationsIn(content);
+    this.#query.observer?.record(content, operations);
+    for (const operation of operations) {
       if (operation.kind === 'create' && this.#query.wants(parentPath(operation.path)))
         this.#change(parentPath(operation.path), { counter: operation.parentCversion });
       if (this.#query.wants(operation.path)) this.#apply(operation, sessionIn(content));
     }
   }
 
+  /** Call it after the last transaction. */
   snapshotVisitor(): SnapshotVisitor {
-    const { wants, keep, visit } = this.#query;
+    const { wants, keep, visit, observer } = this.#query;
+    for (const [path, logged] of this.#logged) {
+      if (logged.kind !== 'created' || this.#hasEnded(path, logged.fields.life, logged.session)) continue;
+      const siblings = this.#created.get(parentPath(path));
+      if (siblings === undefined) this.#created.set(parentPath(path), [logged]);
+      else siblings.push(logged);
+    }
     const acls = new Map<bigint, readonly AclEntry[]>([[-1n, openAcl]]);
     return {
       acl: (key, bytes) => acls.set(key, this.#aclOf(bytes)),
-      znode: ({ path, data, isNull, aclKey, stat: { version, cversion: counter, ephemeralOwner } }) => {
+      znode: (stored) => {
+        const { path } = stored;
         if (!wants(path)) return;
         const logged = this.#logged.get(path);
+        if (logged !== undefined && logged.kind !== 'changed') return;
+        const { version, cversion: counter, ephemeralOwner } = stored.stat;
         const life = lifeOf(ephemeralOwner);
-        if ((logged !== undefined && logged.kind !== 'changed') || this.#hasEnded(life, ephemeralOwner))
-          return;
-        const acl = logged?.fields.acl ?? acls.get(aclKey);
+        if (this.#hasEnded(path, life, ephemeralOwner)) return;
+        observer?.stored(stored);
+        const acl = logged?.fields.acl ?? acls.get(stored.aclKey);
         if (acl === undefined) throw new FormatError(`the snapshot lacks the access list of ${path}`);
-        const value = keep(isNull ? null : data);
-        visit({ path, value, acl, life, version, counter, ...logged?.fields }, ephemeralOwner);
+        const znode = { path, value: keep(stored.isNull ? null : stored.data), acl, life, version, counter };
+        visit(logged === undefined ? znode : { ...znode, ...logged.fields }, ephemeralOwner);
+        // The creation of a child has changed its counter.
+        if (logged !== undefined) this.#visitCreatedBelow(path);
       },
     };
   }
 
+  /** Visits those whose parents were not visited. */
   visitCreated(): void {
-    for (const logged of this.#logged.values())
-      if (logged.kind === 'created' && !this.#hasEnded(logged.fields.life, logged.session))
-        this.#query.visit(logged.fields, logged.session);
+    for (const parent of this.#created.keys()) this.#visitCreatedBelow(parent);
     this.#logged.clear();
   }
 
-  #hasEnded({ kind }: ZnodeLife, session: bigint): boolean {
-    return kind === 'ephemeral' && this.#closed.has(session);
+  #visitCreatedBelow(top: string): void {
+    const waiting: Created<Value>[] = [];
+    for (let parent = top; ;) {
+      for (const child of this.#created.get(parent)?.reverse() ?? []) waiting.push(child);
+      this.#created.delete(parent);
+      const next = waiting.pop();
+      if (next === undefined) return;
+      this.#query.visit(next.fields, next.session);
+      parent = next.fields.path;
+    }
+  }
+
+  #hasEnded(path: string, { kind }: ZnodeLife, session: bigint): boolean {
+    const zxid = kind === 'ephemeral' ? this.#closed.get(session) : undefined;
+    if (zxid !== undefined) this.#query.observer?.ended(path, zxid);
+    return zxid !== undefined;
   }
 
   #apply(operation: Operation, session: bigint): void {
