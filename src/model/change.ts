@@ -46,8 +46,8 @@ export interface RestartRequest {
    * between.
    */
   readonly upgradeTo?: readonly string[];
-  /** Only the containers restart. */
-  readonly keepsPods?: true;
+  /** `--keep-pods` or `--new-pods`. Without one, a pod is new only if a new container would not be enough. */
+  readonly pods?: 'keep' | 'new';
   readonly work: {
     /** A shell command for the host of each member, while its server is stopped. */
     readonly whileStopped?: string;

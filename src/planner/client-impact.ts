@@ -8,7 +8,7 @@ import { interrupting, type KnownChange, stepsWithoutKnownMember } from './known
 import { restartMs } from './durations.js';
 import { addedMs } from './data-size.js';
 import { traitsOf } from './platform-traits.js';
-import { hasPods, keepsPods } from './work/stage-work.js';
+import { hasPods, keptPodsIn } from './work/stage-work.js';
 
 /** The part of a plan that tells which addresses come and go. */
 export type AddressChange = KnownChange & Pick<Plan, 'clientAddresses'>;
@@ -160,5 +160,6 @@ function gapsWithoutKnownMemberMs(plan: Plan): readonly number[] {
 
 /** Whether members get new addresses under their names. A client can then wait for a former one, which no estimate covers. */
 export function replacesPods(plan: Pick<Plan, 'platform' | 'stages'>): boolean {
-  return hasPods(plan) && !keepsPods(plan);
+  const kept = keptPodsIn(plan);
+  return hasPods(plan) && (kept.kind === 'unchanged' ? kept.except.length > 0 : kept.kind === 'none');
 }

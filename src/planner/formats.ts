@@ -17,7 +17,7 @@ import {
   rollingWorkOf,
   workOf,
   hasPods,
-  keepsPods,
+  keptPodsIn,
 } from './work/stage-work.js';
 
 type VersionIn<Schema> = Schema extends `succession.plan/${infer Version extends number}` ? Version : never;
@@ -72,7 +72,7 @@ const features: readonly Feature[] = [
     isIn: (plan) => recoveriesIn(plan).some(({ mesosLogs }) => mesosLogs !== undefined),
   },
   // An earlier release would evict the pods.
-  { version: 9, name: '`keepsPods`', isIn: keepsPods },
+  { version: 9, name: '`keepsPods`', isIn: (plan) => keptPodsIn(plan).kind !== 'none' },
   { version: 9, name: '`halfDone` on pods', isIn: (plan) => hasPods(plan) && plan.halfDone !== undefined },
   // An earlier release would keep them.
   {
@@ -108,6 +108,8 @@ const features: readonly Feature[] = [
     name: 'a secureClientPort',
     isIn: ({ stages }) => stages.some((stage) => securePortIn(newSettingsOf(stage)) !== null),
   },
+  // An earlier release would keep a pod that must be new.
+  { version: 11, name: '`newPods`', isIn: (plan) => keptPodsIn(plan).kind === 'unchanged' },
 ];
 
 /** The plan in the oldest version that has all its features. */

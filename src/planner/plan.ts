@@ -141,6 +141,11 @@ export const stageSchema = z.object({
   reboot: z.object({ limitMs: z.int().min(1) }).optional(),
   /** Only the containers of the pods in `restarts` restart. Such a plan has the version 9. */
   keepsPods: z.literal(true).optional(),
+  /**
+   * With `keepsPods`: these pods are new all the same, and so is each pod that needs a successor by the time of its step. Such
+   * a plan has the version 11.
+   */
+  newPods: addresses.optional(),
   /** The configuration that the servers in `restarts` get on DC/OS. */
   newConfiguration: newConfigurationSchema.optional(),
   /** In a rollback, the stamp of the stage whose `settings` or `newConfiguration` it undoes. */
@@ -343,7 +348,7 @@ export const planSchema = z.object({
    */
   clientAddresses: z.record(z.string(), z.string()).optional(),
   /** Members that recent runs have added. Clients may not know them yet. Absent: none. */
-  recentMembers: z.array(address).readonly().optional(),
+  recentMembers: addresses.optional(),
   stages: z.array(stageSchema).readonly(),
   /** What `succession restore` writes. Such a plan has no stages, and at least the version 10. */
   restore: restoreSchema.optional(),

@@ -12,11 +12,11 @@ import { workOn } from './work/stage-work.js';
 /** Why the platform does not make this change, and what to do instead. Null: it has no such objection. */
 export function refusalOfChange(platform: string, change: Change): Fault | null {
   const { capabilities, title } = traitsOf(platform);
-  if (change.kind === 'restart' && change.keepsPods === true && !capabilities.replicas)
+  if (change.kind === 'restart' && change.pods !== undefined && !capabilities.replicas)
     return {
       rule: 'refused-work',
-      place: '--keep-pods',
-      message: `--keep-pods is for a StatefulSet of Kubernetes. A ${title} cluster has no pods.`,
+      place: `--${change.pods}-pods`,
+      message: `--${change.pods}-pods is for a StatefulSet of Kubernetes. A ${title} cluster has no pods.`,
       remedy: 'Use --restart alone.',
     };
   if (change.kind !== 'replicas' || capabilities.replicas) return refusalOf(platform, workInChange(change));

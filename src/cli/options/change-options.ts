@@ -24,6 +24,7 @@ export interface ChangeOptions {
   /** An empty text names all members. */
   readonly reboot: readonly string[];
   readonly keepPods?: true | undefined;
+  readonly newPods?: true | undefined;
   readonly rebootLimit?: string | undefined;
   readonly whileStopped?: string | undefined;
   readonly upgradeTo?: string | undefined;
@@ -114,8 +115,9 @@ export function withEditOptions<C extends Command>(command: C): C {
     )
     .option(
       '--keep-pods',
-      'with --restart on Kubernetes: restart only the containers, so that the addresses stay',
+      'with --restart on Kubernetes: keep each pod, also if only a new one gets a change',
     )
+    .option('--new-pods', 'with --restart on Kubernetes: replace each pod, also if nothing has changed')
     .addOption(
       repeatable('--reboot [A]', 'reboot the host of a member or an observer; without a value, all').preset(
         '',
@@ -160,9 +162,17 @@ export function withEditOptions<C extends Command>(command: C): C {
  * the plan file.
  */
 export function typesChange(command: Command): boolean {
-  return ['target', 'restart', 'keepPods', 'reboot', 'upgradeTo', 'move', 'replicas', ...editFields].some(
-    (name) => command.getOptionValueSource(name) === 'cli',
-  );
+  return [
+    'target',
+    'restart',
+    'keepPods',
+    'newPods',
+    'reboot',
+    'upgradeTo',
+    'move',
+    'replicas',
+    ...editFields,
+  ].some((name) => command.getOptionValueSource(name) === 'cli');
 }
 
 /** The options of `withEditOptions` as fields of a request. */
@@ -175,6 +185,7 @@ export function changeFieldsOf(options: Omit<ChangeOptions, 'platform'>): {
   const restarts = {
     restart: namedOrAll(options.restart),
     keepPods: options.keepPods,
+    newPods: options.newPods,
     reboot: namedOrAll(options.reboot),
     rebootLimit: options.rebootLimit,
   };

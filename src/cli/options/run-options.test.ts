@@ -8,7 +8,7 @@ const journalled = {
   plan: `--platform --current --ensemble --target --replace --replicas --move --add --remove --rebuild --restart --upgrade-to --while-stopped --run-while-stopped --set
     --add-observer --promote --demote --down --gone --leader --spare --candidate --zookeeper --dcos --allow-rebuild --allow-renumber
     --allow-outage --reconfig --faults --recover --from-disk --from-backup --from-folder --take-over --reboot --reboot-limit
-    --allow-damaged-source --before --before-delete --from-file --sessions --no-shortcuts --keep-pods`,
+    --allow-damaged-source --before --before-delete --from-file --sessions --no-shortcuts --keep-pods --new-pods`,
   clusterFile: '--cluster',
   settings: '--tick',
   approvals: '--approve',

@@ -47,6 +47,8 @@ export const changeFields = {
   restart: z.union([z.literal('all'), hostsList]).default([]),
   /** With `restart` on Kubernetes: only the containers restart, and the pods keep their addresses. */
   keepPods: z.boolean().optional(),
+  /** With `restart` on Kubernetes: each pod is new, also if it would be the same. */
+  newPods: z.boolean().optional(),
   /** Members or observers whose hosts reboot. */
   reboot: z.union([z.literal('all'), hostsList]).default([]),
   /** With `reboot`: how long a host may take to return, such as `30m`. Default: 15 minutes. */
@@ -204,11 +206,19 @@ export function noChangeError(
   );
 }
 
+function requestedPods({ keepPods, newPods }: ChangeRequest): Pick<RestartRequest, 'pods'> {
+  if (keepPods === true && newPods === true)
+    throw badInput('--keep-pods can’t be combined with --new-pods.', '  Give one or the other, or neither.');
+  if (keepPods === true) return { pods: 'keep' };
+  return newPods === true ? { pods: 'new' } : {};
+}
+
 export function requestedChange(request: ChangeRequest): Change {
-  if (request.keepPods === true && !namesRestart(request))
+  const { pods } = requestedPods(request);
+  if (pods !== undefined && !namesRestart(request))
     throw badInput(
-      '--keep-pods works only with --restart.',
-      '  Each other change needs new pods, so leave it out there.',
+      `--${pods}-pods works only with --restart.`,
+      '  Each other change makes new pods, so leave it out there.',
     );
   if (request.replicas !== undefined) {
     checkAlone('--replicas', { ...request, replicas: undefined });
@@ -275,7 +285,7 @@ function requestedWithoutReboot(request: ChangeRequest): Change {
     return {
       kind: 'restart',
       ...upgrade,
-      ...(request.keepPods === true && { keepsPods: true }),
+      ...requestedPods(request),
       work: {
         ...(whileStopped === undefined ? {} : { whileStopped }),
         ...(set.length === 0 ? {} : { settings: newSettings(set) }),

@@ -14,6 +14,7 @@ import { withDuration } from '../../output/plan/timetable.js';
 import { silenceWords } from '../../output/status/silence.js';
 import type { MeasuredElections } from '../../planner/durations.js';
 import { planWithUnstartable } from '../../planner/unstartable-members.js';
+import { withSchema } from '../../planner/formats.js';
 import type { Plan } from '../../planner/plan.js';
 import type { PlannedTasks } from '../../planner/planned-tasks.js';
 import { traitsOf } from '../../planner/platform-traits.js';
@@ -157,7 +158,8 @@ async function planChecked(
     );
   const cluster = await withPlannedHosts(named.cluster, plan);
   const withRecent = await withRecentMembers(context.home, named, plan);
-  const configured = await withNewConfiguration(cluster, withClientAddresses(withRecent, cluster), signal);
+  const withPods = await withPodsKept(cluster, request, withRecent, signal);
+  const configured = await withNewConfiguration(cluster, withClientAddresses(withPods, cluster), signal);
   const subject = { ...named, cluster, plan: configured, observers, snapshot };
   const readiness = await checkReadiness(context, subject, purpose);
   const restarts =
@@ -371,6 +373,19 @@ function silenceNotes(
           `No response from ${formatList(unexplained)}; the plan assumes that ${unexplained.length === 1 ? 'it is' : 'they are'} healthy. For a lost machine, add --gone ADDRESS.`,
         ]),
   ];
+}
+
+/** Unless the request chooses, a restart on Kubernetes keeps the pods that it can. */
+async function withPodsKept(
+  { withNeededPods }: LiveCluster,
+  request: ChangeRequest,
+  plan: Plan,
+  stop: AbortSignal,
+): Promise<Plan> {
+  const change = requestedChange(request);
+  if (withNeededPods === undefined || change.kind !== 'restart' || change.pods !== undefined) return plan;
+  const { schema: _, ...kept } = await within(90_000, stop, (signal) => withNeededPods(plan, signal));
+  return withSchema(kept);
 }
 
 /** Throws when the changed configuration of the platform can't be rolled out. */

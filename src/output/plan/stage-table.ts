@@ -6,7 +6,7 @@ import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { isRequestedFullStop } from '../../planner/stage-state.js';
 import { stageChange } from '../../planner/wording.js';
-import { factsOf } from '../../planner/work/rolling.js';
+import { factsOf, type KeptPods } from '../../planner/work/rolling.js';
 import { emptyHostsOf, rollingWorkOf, stageOf } from '../../planner/work/stage-work.js';
 import { type Block, span, table } from '../text/document.js';
 
@@ -41,6 +41,13 @@ function untouched({ from, to, stages }: Plan): readonly Address[] {
   );
 }
 
+function keptPodWords(kept: KeptPods): string {
+  const except = kept.kind === 'all' ? [] : kept.except;
+  return except.length === 0
+    ? '; only the containers, so the pods keep their addresses'
+    : `; a new pod only for ${formatList(except)}`;
+}
+
 function stageWords({ from, stages }: Plan, stage: Stage): string {
   const work = rollingWorkOf(stage);
   if (work !== null) {
@@ -49,8 +56,7 @@ function stageWords({ from, stages }: Plan, stage: Stage): string {
     const servers = [...new Set([...inSteps, ...work.servers])];
     const words = stageChange(stageOf(stage, { ...work, servers }));
     const { versions } = factsOf(work.how);
-    const inPods =
-      work.how.kind === 'container' ? '; only the containers, so the pods keep their addresses' : '';
+    const inPods = work.how.kind === 'container' ? keptPodWords(work.how.kept) : '';
     if (isRequestedFullStop(stage)) return `${words}: all stop before the first one starts`;
     const isListed = versions === null || versions.from === versions.to;
     return `${words}${isListed ? '' : `: ${formatList(servers)}`}${servers.length > 1 && !stage.fullStop ? ', in this order' : ''}${inPods}`;

@@ -33,7 +33,8 @@ export function restartStages(
   };
   const upgrade = upgradeRounds(request);
   if (upgrade?.ok === true) return build(upgrade.value);
-  if (change.keepsPods === true) return build([{ ...plainRestarts(servers), how: { kind: 'container' } }]);
+  if (change.pods === 'keep')
+    return build([{ ...plainRestarts(servers), how: { kind: 'container', kept: { kind: 'all' } } }]);
   if (settings === undefined) return build([{ ...plainRestarts(servers), whileStopped }]);
   const rounds = settingRounds(request, settings);
   const works = rounds.map((round, index) => ({

@@ -197,6 +197,7 @@ const kindsWith: Readonly<Record<OptionalField, readonly StageKind[]>> = {
   upgrade: ['restart'],
   reboot: ['restart'],
   keepsPods: ['restart'],
+  newPods: ['restart'],
   newConfiguration: ['restart'],
   // Only the stage that `rollback` writes into a journal has it.
   restores: [],
@@ -213,6 +214,7 @@ const neededCapabilities = [
   ['settings', 'restartOptions'],
   ['upgrade', 'upgrade'],
   ['keepsPods', 'replicas'],
+  ['newPods', 'replicas'],
   ['newConfiguration', 'configurationRollOut'],
 ] as const;
 

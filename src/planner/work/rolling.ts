@@ -2,11 +2,17 @@
 // its host away. A file that has its own answer for each kind, such as a sentence or an action, uses a switch.
 
 import type { VersionStep } from '../../model/change/upgrade.js';
+import type { Address } from '../../model/ensemble.js';
+
+/** The pods that stay, with their addresses and their template, while the containers of their servers restart. */
+export type KeptPods =
+  | { readonly kind: 'all' }
+  /** Each pod whose successor would be the same. The plan has found that those in `except` need a successor. */
+  | { readonly kind: 'unchanged'; readonly except: readonly Address[] };
 
 export type RollingKind =
   | { readonly kind: 'restart' }
-  /** Only the container of each server restarts. Its pod stays, with its address and its template. */
-  | { readonly kind: 'container' }
+  | { readonly kind: 'container'; readonly kept: KeptPods }
   /** The operator's command installs `versions.to`. Both versions are equal in a last round that only changes a setting. */
   | { readonly kind: 'upgrade'; readonly versions: VersionStep }
   /** Each host reboots while its server is stopped. The configuration stays. */

@@ -12,7 +12,7 @@ import type { StepKind } from '../../model/stage.js';
 import type { NewConfiguration, ObserverChange, Plan, Stage } from '../plan.js';
 import { traitsOf } from '../platform-traits.js';
 import type { Recovery } from '../recovery/recovery.js';
-import { factsOf, type RestartFacts, type RollingKind } from './rolling.js';
+import { factsOf, type KeptPods, type RestartFacts, type RollingKind } from './rolling.js';
 import type { Move } from './move.js';
 import { enablesReconfiguration } from '../../model/change/setting.js';
 
@@ -125,10 +125,14 @@ export function workOf(stage: StoredWork): CommonWork {
   return { kind: 'membership', method, observers: observers ?? null };
 }
 
-function howOf({ upgrade, reboot, keepsPods: isInPod }: StoredWork): RollingKind {
+function howOf({ upgrade, reboot, keepsPods: isInPod, newPods }: StoredWork): RollingKind {
   if (reboot !== undefined) return { kind: 'reboot', ...reboot };
   if (upgrade !== undefined) return { kind: 'upgrade', versions: upgrade };
-  return { kind: isInPod === true ? 'container' : 'restart' };
+  if (isInPod !== true) return { kind: 'restart' };
+  return {
+    kind: 'container',
+    kept: newPods === undefined ? { kind: 'all' } : { kind: 'unchanged', except: newPods },
+  };
 }
 
 function configOf({ restores, endsReconfiguration, settings, newConfiguration }: StoredWork): ConfigChange {
@@ -181,7 +185,12 @@ function rollingFields(work: RollingWork): Pick<Stage, OptionalField> {
     case 'restart':
       return { ...command, ...config };
     case 'container':
-      return { ...command, ...config, keepsPods: true };
+      return {
+        ...command,
+        ...config,
+        keepsPods: true,
+        ...(how.kept.kind === 'unchanged' && { newPods: how.kept.except }),
+      };
     case 'reboot':
       return { ...command, reboot: { limitMs: how.limitMs } };
     case 'upgrade':
@@ -338,7 +347,21 @@ export function fullStopReleaseOf({ fullStopFor }: StageFrame): string | undefin
   return fullStopFor;
 }
 
-/** Whether only the containers of the servers restart. That then holds for all stages, also for an added one and a rollback. */
-export function keepsPods({ stages }: { readonly stages: readonly StoredWork[] }): boolean {
-  return stages.some((stage) => rollingWorkOf(stage)?.how.kind === 'container');
+/** That holds for all stages, also for an added one and a rollback. */
+export function keptPodsIn({
+  stages,
+}: {
+  readonly stages: readonly StoredWork[];
+}): KeptPods | { readonly kind: 'none' } {
+  const how = stages.map((stage) => rollingWorkOf(stage)?.how).find((one) => one?.kind === 'container');
+  return how?.kept ?? { kind: 'none' };
+}
+
+/** A plan of plain restarts, with these pods kept. */
+export function withKeptPods(plan: Plan, kept: KeptPods): Plan {
+  const stages = plan.stages.map((stage) => {
+    const work = rollingWorkOf(stage);
+    return work === null ? stage : stageOf(stage, { ...work, how: { kind: 'container', kept } });
+  });
+  return { ...plan, stages };
 }

@@ -102,6 +102,8 @@ export interface LiveCluster {
   /** The tasks around the stages of a plan. */
   runTasks(plan: Plan, observers: readonly KnownObserver[]): RunTasks;
   settingsFor(plan: Plan): RunSettings;
+  /** A plan of restarts, which now keeps each pod whose successor would be the same. Read-only. Absent: there are no pods. */
+  readonly withNeededPods?: (plan: Plan, signal: AbortSignal) => Promise<Plan>;
   readonly services: ClusterServices | null;
   readonly clients: ClusterClients | null;
   /** Reads the agents. Read-only. */

@@ -1,12 +1,14 @@
 import type { Platform } from '../../engine/contract/platform.js';
 import { settingsFor, withSyncTime } from '../../engine/contract/settings.js';
 import { addressesIn } from '../../model/ensemble.js';
+import { backupMs } from '../../planner/durations.js';
 import type { Plan } from '../../planner/plan.js';
-import { resizeIn, keepsPods } from '../../planner/work/stage-work.js';
+import { resizeIn, keptPodsIn } from '../../planner/work/stage-work.js';
 import { recoveryOf } from '../../planner/recovery/recovery-plan.js';
 import { readClients } from '../../servers/actions/clients/read-clients.js';
 import { sessionTasks } from '../../servers/actions/clients/session-tasks.js';
 import { readShortSessions } from '../../servers/actions/clients/short-sessions.js';
+import { runBackupTask } from '../../servers/backup/before-run/run-backup.js';
 import { clusterObserver } from '../../servers/member/cluster-observer.js';
 import { syncTimeMs, tickOf } from '../../servers/host/cluster-spec.js';
 import type { LiveCluster, ParseFile } from '../contract/live-cluster.js';
@@ -19,6 +21,7 @@ import { parseSetFile, placeOfPod, renderSetFile, type SetCluster } from './clus
 import { withEarlierServers } from './discover/earlier-servers.js';
 import { findSet } from './discover/find-set.js';
 import { examinePods } from './examine/examine-pods.js';
+import { withNeededPods } from './examine/kept-pods.js';
 import { observePod, withComparableList } from './observe/observe-pod.js';
 import { podConditions } from './observe/pod-conditions.js';
 import { type SetHosts, setHosts, withFurtherPods } from './observe/set-hosts.js';
@@ -93,10 +96,12 @@ export function liveSet(described: SetCluster): LiveCluster {
     platformFor: (_, plan) => podPlatform(plan === undefined ? hosts : forPlan(hosts, plan)),
     runTasks: (plan) => {
       const recovery = recoveryOf(plan);
-      // No task makes a backup: it would stay on the claim.
-      return recovery === null
-        ? sessionTasks(hosts, plan, described.kubernetes.dnsSeconds * 1000 + lateClientMs)
-        : recoveryTasks(podDriver(hosts, podPlatform(hosts)), plan, recovery, podLimitMs, disks);
+      if (recovery !== null)
+        return recoveryTasks(podDriver(hosts, podPlatform(hosts)), plan, recovery, podLimitMs, disks);
+      const sessions = sessionTasks(hosts, plan, described.kubernetes.dnsSeconds * 1000 + lateClientMs);
+      const running = addressesIn(plan.from).filter((pod) => !plan.down.includes(pod));
+      const backup = { ...runBackupTask({ disks }, running), estimateMs: backupMs(plan) };
+      return { ...sessions, beforeRun: () => [...sessions.beforeRun(), backup] };
     },
     settingsFor: (plan) => {
       const usual = {
@@ -109,6 +114,7 @@ export function liveSet(described: SetCluster): LiveCluster {
         syncTimeMs((key) => cluster.zookeeper.settings[key]),
       );
     },
+    withNeededPods: (plan, signal) => withNeededPods({ ...hosts, signal }, plan),
     services: null,
     clients: {
       connected: (members, signal) =>
@@ -126,7 +132,8 @@ export function liveSet(described: SetCluster): LiveCluster {
 }
 
 function forPlan(hosts: SetHosts, plan: Plan): SetHosts {
-  if (keepsPods(plan)) return { ...hosts, keepsPods: true };
+  const kept = keptPodsIn(plan);
+  if (kept.kind !== 'none') return { ...hosts, kept };
   const stage = resizeIn(plan);
   if (stage === undefined) return hosts;
   const { from, ensemble: to } = stage;

@@ -34,12 +34,16 @@ describe.skipIf(lacking !== null)(
 
     test('a restart with a slow follower loses no write, and leaves equal trees', async () => {
       const zk = await install('slow');
-      const [leader, faults] = [await zk.leader(), await zk.load()];
+      const [leader, uids, faults] = [await zk.leader(), await zk.uids(), await zk.load()];
       const mark = join(lab().folder, 'paused');
       zk.beforeKubectl(slowFollower(leader, await zk.follower(), mark));
 
-      expectStatus(await zk.run('apply', '--restart', '--yes'), 0);
+      expect(expectStatus(await zk.run('apply', '--restart', '--yes'), 0)).toContain(
+        `${leader} will get a new pod, because`,
+      );
 
+      const after = await zk.uids();
+      expect(Object.keys(uids).filter((pod) => uids[pod] !== after[pod])).toEqual([leader]);
       expect(existsSync(mark)).toBe(true);
       expect(await faults()).toEqual([]);
       await zk.expectAsInstalled();

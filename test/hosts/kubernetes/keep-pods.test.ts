@@ -1,4 +1,4 @@
-// `apply --restart --keep-pods`, and the sessions of clients, on a real Kubernetes cluster. kazoo is the judge.
+// Which pods `apply --restart` keeps, and the sessions of clients, on a real Kubernetes cluster. kazoo is the judge.
 // @module-tag long
 
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -9,6 +9,7 @@ import { expectStatus, installRelease, labOfFile, type Release } from '../../sup
 
 const lacking = whyNoKubernetes();
 const keepPods = ['apply', '--restart', '--keep-pods', '--yes'];
+const because = (reason: string) => expect.stringContaining(reason) as unknown;
 const restarts = (zk: Release) =>
   zk.kubectl('get', 'pods', '-o', 'jsonpath={.items[*].status.containerStatuses[0].restartCount}');
 
@@ -22,23 +23,79 @@ describe.skipIf(lacking !== null)(`a restart${lacking === null ? '' : ` (${lacki
     return zk;
   };
 
-  test('of the containers keeps all pods and sessions', async () => {
+  test('of an unchanged StatefulSet saves the data, and keeps all pods and sessions', async () => {
     const zk = await install('kept', { whitelist: 'srvr,mntr,ruok,cons' });
     const [uids, verdict] = [await zk.uids(), await zk.writer(3, 3, 18)];
-    expect(expectStatus(await zk.run('plan', '--restart'), 0)).toMatch(/can lose its session.*--keep-pods/);
+    expect(expectStatus(await zk.run('plan', '--restart', '--new-pods'), 0)).toContain(
+      'Up to 18 client sessions can expire',
+    );
 
-    const report = expectStatus(await zk.run(...keepPods), 0);
+    const report = expectStatus(await zk.run('apply', '--restart', '--yes'), 0);
 
     expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1, sessionsLost: 0 });
     expect(report).toContain('All 18 client sessions from before the run survived');
     expect(await zk.uids()).toEqual(uids);
     expect(await restarts(zk)).toBe('1 1 1');
+    expect(report).not.toContain('can expire');
+    const saved = await zk.inPod('zk-0', 'ls /data/zookeeper/succession-backup');
+    expect(expectStatus(await zk.run('backups'), 0)).toContain(saved.trim());
+  });
+
+  test('makes a new pod where a ConfigMap or a Secret has changed, so that the change is in force', async () => {
+    const zk = await install('inputs', { updateStrategy: 'OnDelete' });
+    await zk.kubectl('create', 'configmap', 'conf', '--from-literal=ZOO_A=1', '--from-literal=ZOO_B=1');
+    await zk.kubectl('create', 'secret', 'generic', 'login', '--from-literal=ZOO_C=1');
+    // As in Bitnami's chart, a file on an emptyDir is written once for each pod.
+    const prepare = {
+      name: 'prepare',
+      image: 'localhost/zookeeper:test',
+      imagePullPolicy: 'Never',
+      command: ['sh', '-c', 'env | grep ^ZOO_ | sort | xargs >/tmp/prepared'],
+      envFrom: [{ configMapRef: { name: 'conf' } }, { secretRef: { name: 'login' } }],
+      volumeMounts: [{ name: 'tmp', mountPath: '/tmp' }],
+    };
+    const patch = JSON.stringify({ spec: { template: { spec: { initContainers: [prepare] } } } });
+    await zk.kubectl('patch', 'statefulset', 'zk', '-p', patch);
+    const pod = await zk.follower();
+    const restart = async () => {
+      const before = await zk.uids();
+      const said = expectStatus(await zk.run('apply', '--restart', pod, '--yes', '--no-backup'), 0);
+      const isNew = (await zk.uids())[pod] !== before[pod];
+      return [isNew, (await zk.inPod(pod, 'cat /tmp/prepared')).trim(), said];
+    };
+
+    expect(await restart()).toEqual([true, 'ZOO_A=1 ZOO_B=1 ZOO_C=1', because('with the new template')]);
+    expect(expectStatus(await zk.run('plan', '--restart', pod), 0)).toContain('only the containers');
+    await zk.kubectl(
+      'patch',
+      'configmap',
+      'conf',
+      '--type=json',
+      '-p',
+      '[{"op":"remove","path":"/data/ZOO_B"}]',
+    );
+    expect(await restart()).toEqual([true, 'ZOO_A=1 ZOO_C=1', because('the ConfigMap conf has changed')]);
+    await zk.kubectl('patch', 'secret', 'login', '-p', '{"stringData":{"ZOO_C":"not-to-be-shown"}}');
+    await zk.kubectl('label', 'pod', pod, 'touched=later');
+    const afterSecret = await restart();
+    expect(afterSecret).toEqual([
+      true,
+      'ZOO_A=1 ZOO_C=not-to-be-shown',
+      because('the Secret login has changed'),
+    ]);
+    expect(afterSecret[2]).not.toContain('not-to-be-shown');
+    expect(await zk.inPod(pod, 'ls /data/zookeeper')).not.toContain('succession-backup');
+
+    await zk.kubectl('delete', 'configmap', 'conf');
+    expect(expectStatus(await zk.run('apply', '--restart', pod, '--yes'), 5)).toContain(
+      'conf does not exist',
+    );
   });
 
   test('of the pods counts the sessions that kazoo has lost', sweep, async () => {
     const zk = await install('counted', { whitelist: 'srvr,mntr,ruok,cons' });
     const verdict = await zk.writer(3, 3, 18);
-    const report = expectStatus(await zk.run('apply', '--restart', '--yes'), 0);
+    const report = expectStatus(await zk.run('apply', '--restart', '--new-pods', '--yes'), 0);
     const { sessionsLost } = await verdict();
     expect(report).toContain(
       sessionsLost === 0 ? 'All 18 client sessions' : `${sessionsLost} of 18 client sessions did not survive`,
@@ -97,6 +154,9 @@ describe.skipIf(lacking !== null)(`a restart${lacking === null ? '' : ` (${lacki
       };
       expect(expectStatus(await wrap('& sleep infinity'), 5)).toContain('could keep its container running');
       expect(await zk.modes()).not.toContain('none');
+      expect(expectStatus(await zk.run('plan', '--restart', 'zk-0'), 0)).toMatch(
+        /new pod, because .* could keep/,
+      );
       expectStatus(await wrap('; exit 1'), 0);
       expect(await restarts(zk)).toBe('1 0 0');
     },

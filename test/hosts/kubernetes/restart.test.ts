@@ -15,6 +15,7 @@ import { runKilled } from '../../support/commands/run-killed.js';
 
 const lacking = whyNoKubernetes();
 const restart = ['apply', '--restart', '--yes'];
+const newPods = [...restart, '--new-pods'];
 
 describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${lacking})`}`, () => {
   const lab = labOfFile();
@@ -64,7 +65,7 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
     esac`);
       const verdict = await zk.writer();
 
-      expect(expectStatus(await zk.run(...restart), 0)).toMatch(/1\.4 restart zk-\d: it follows/);
+      expect(expectStatus(await zk.run(...newPods), 0)).toMatch(/1\.4 restart zk-\d: it follows/);
 
       expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1 });
       expect(Object.entries(await zk.uids()).filter(([pod, uid]) => before[pod] !== uid)).toHaveLength(3);
@@ -84,7 +85,7 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
 
       const { end, records } = await runKilled(
         zk.home,
-        restart,
+        newPods,
         { chosen: ['step-acted', 'step-acted', 'step-acted'], each: '' },
         zk.killed,
       );

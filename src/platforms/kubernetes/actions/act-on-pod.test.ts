@@ -69,7 +69,20 @@ test.each([
   const { hosts, signal, say, changes } = standInSet(setObject(), pods);
   const scripts = vi.spyOn(hosts.transport, 'run');
   const context = { id: 'test', outputs: {}, instance: 'uid-zk-0/0', signal, say };
-  expect(await actOnPod({ ...hosts, keepsPods: true }, restart, context)).toMatchObject({ kind: 'unknown' });
+  expect(await actOnPod({ ...hosts, kept: { kind: 'all' } }, restart, context)).toMatchObject({
+    kind: 'unknown',
+  });
   expect(scripts).toHaveBeenCalledTimes(kills);
   expect(changes()).toEqual(kills === 0 ? [] : [expect.stringContaining('"dryRun":["All"]')]);
+});
+
+test.each([
+  ['the plan has named it', ['zk-0'], 'r1'],
+  ['its template has changed since the plan', [], 'r2'],
+])('a restart that keeps other pods evicts a pod if %s', async (_, except, revision) => {
+  const pods = [claimedPod('zk-0', starting), claimedPod('zk-1'), claimedPod('zk-2')];
+  const { hosts, signal, say, changes } = standInSet(setObject({}, revision), pods);
+  const context = { id: 'test', outputs: {}, instance: 'uid-zk-0/0', signal, say };
+  await actOnPod({ ...hosts, kept: { kind: 'unchanged', except } }, restart, context);
+  expect(changes()).toEqual([expect.stringMatching(/zk-0\/eviction (?!.*dryRun)/)]);
 });

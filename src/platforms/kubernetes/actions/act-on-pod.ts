@@ -6,12 +6,14 @@ import type { ActionContext, Outcome } from '../../../engine/contract/platform.j
 import type { Pod } from '../api/objects.js';
 import { uidIn } from '../observe/container-instance.js';
 import { hasHold } from '../observe/pod-state.js';
-import type { SetHosts } from '../observe/set-hosts.js';
+import { newPodNeeds } from '../observe/new-pod-need.js';
+import { sameMomentMs } from '../observe/observe-pod.js';
+import { isPlannedToStay, type SetHosts } from '../observe/set-hosts.js';
 import { resizeStep } from './await-chart.js';
 import { evictLeader, holdLeader } from './evict-leader.js';
 import { stopWithOthers } from './full-stop.js';
 import { emptyDisk, holdPod, releasePod } from './hold-pod.js';
-import { type PodContext, type Unfinished, unfinished } from './pod-context.js';
+import { afterFailure, type PodContext, type Unfinished, unfinished } from './pod-context.js';
 import { awaitNewPod, evict, journalledPod } from './replace-pod.js';
 import { keepBeforeStart } from './keep-pod-disks.js';
 import { restartContainer } from './restart-container.js';
@@ -36,19 +38,37 @@ async function actOnJournalledPod(
 ): Promise<Outcome> {
   const pod = await journalledPod(work);
   if (pod !== null && 'kind' in pod) return pod;
-  if (
-    pod !== null &&
-    work.hosts.keepsPods === true &&
-    // Nothing can keep a container stopped in its pod.
-    !hasHold(pod) &&
-    work.context.awaitSuccessor === undefined &&
-    (action.kind === 'restart' || action.kind === 'start')
-  ) {
+  const stays = pod !== null && (await staysIn(work, pod, action));
+  if (typeof stays !== 'boolean') return stays;
+  if (pod !== null && stays) {
     const end = (await keepBeforeStart(work, action)) ?? (await restartContainer(work, pod, instance));
     return end ?? { kind: 'done', evidence: ['the server has a new container'] };
   }
   const end = await (pod === null ? afterOtherPod(work) : actOn(work, pod, action));
   return end ?? { kind: 'done', evidence: [`the pod had the UID ${work.context.instance ?? ''}`] };
+}
+
+/** A chart can have been upgraded since the plan, as after a stop of the run. Only a new pod then gets the correction. */
+async function staysIn(
+  { hosts, address, context }: PodContext,
+  pod: Pod,
+  action: Action,
+): Promise<boolean | Unfinished> {
+  // Nothing can keep a container stopped in its pod.
+  const isHeld = hasHold(pod) || context.awaitSuccessor !== undefined;
+  if (isHeld || !isPlannedToStay(hosts, address) || (action.kind !== 'restart' && action.kind !== 'start'))
+    return false;
+  if (hosts.kept?.kind === 'all') return true;
+  const { signal } = context;
+  const view = await hosts.view(signal, sameMomentMs);
+  if (view.kind === 'failed') return afterFailure(view);
+  const need = (await newPodNeeds({ ...hosts, signal }, view.value, [address])).get(address);
+  if (need === undefined) return true;
+  if (need.kind === 'unanswered') return unfinished('unknown', need.reason, 'resume the run');
+  if (need.kind === 'missing')
+    return failed(`${need.reason}, so the server would not start again`, 'create it again');
+  context.request?.(`${address} gets a new pod, because ${need.reason}.`);
+  return false;
 }
 
 /** The journalled pod is gone. The run must observe the next one before it does anything to it. */

@@ -116,7 +116,7 @@ async function eventsOf(
   waits.mockClear();
   const hosts: SetHosts = {
     ...setHosts(storedSet()),
-    ...(keepsPods && { keepsPods }),
+    ...(keepsPods && { kept: { kind: 'all' } }),
     view: async () => {
       const present = events.includes(podGoesAt ?? '')
         ? claimedPod('zk-0', ended, { ...hold, uid: 'next' })

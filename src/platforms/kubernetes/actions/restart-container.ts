@@ -1,4 +1,4 @@
-// Ends the server, as the step of `--keep-pods` does, and waits until Kubernetes has started its container again.
+// Ends the server in a pod that stays, and waits until Kubernetes has started its container again.
 
 import { podDeletionAdvice } from '../../../model/data-advice.js';
 import { failed } from '../../../engine/contract/outcome.js';

@@ -13,6 +13,7 @@ const metadata = z.object({
   name: z.string(),
   uid: z.string(),
   creationTimestamp: z.string().default(''),
+  resourceVersion: z.string().default(''),
   /** The end of the grace period. */
   deletionTimestamp: z.string().optional(),
   labels: texts,
@@ -35,6 +36,9 @@ const probe = z.object({
   successThreshold: z.int().default(1),
 });
 
+/** A ConfigMap or a Secret. */
+const source = z.object({ name: z.string(), optional: z.boolean().optional() });
+
 const container = z.object({
   name: objectName,
   image: z.string().default(''),
@@ -46,13 +50,20 @@ const container = z.object({
       name: z.string(),
       value: z.string().default(''),
       valueFrom: z
-        .object({ configMapKeyRef: z.object({ name: z.string(), key: z.string() }).optional() })
+        .object({
+          configMapKeyRef: source.extend({ key: z.string() }).optional(),
+          secretKeyRef: source.optional(),
+        })
         .optional(),
     }),
   ),
   envFrom: z
     .array(
-      z.object({ prefix: z.string().optional(), configMapRef: z.object({ name: z.string() }).optional() }),
+      z.object({
+        prefix: z.string().optional(),
+        configMapRef: source.optional(),
+        secretRef: source.optional(),
+      }),
     )
     .optional(),
   ports: listOf(z.object({ containerPort: z.int(), name: z.string().default('') })),
@@ -75,7 +86,17 @@ const podSpec = z.object({
   containers: z.array(container).min(1),
   initContainers: listOf(container),
   volumes: listOf(
-    z.object({ name: z.string(), persistentVolumeClaim: z.object({ claimName: z.string() }).optional() }),
+    z.object({
+      name: z.string(),
+      persistentVolumeClaim: z.object({ claimName: z.string() }).optional(),
+      configMap: source.optional(),
+      secret: z.object({ secretName: z.string(), optional: source.shape.optional }).optional(),
+      projected: z
+        .object({ sources: listOf(z.object({ configMap: source.optional(), secret: source.optional() })) })
+        .optional(),
+      csi: z.object({}).optional(),
+      image: z.object({}).optional(),
+    }),
   ),
   nodeName: z.string().optional(),
   serviceAccountName: z.string().optional(),

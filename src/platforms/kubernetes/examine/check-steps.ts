@@ -8,7 +8,6 @@ import { missingFrom } from '../../../model/change.js';
 import type { Address } from '../../../model/ensemble.js';
 import { hazardWords } from '../../../model/releases.js';
 import { formatList } from '../../../model/wording.js';
-import { keepsPods } from '../../../planner/work/stage-work.js';
 import {
   deletePod,
   evictPod,
@@ -29,13 +28,14 @@ import type { HeldPods } from './held-pods.js';
 import { claimsOf } from '../observe/pod-findings.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
 
-/** Changes nothing. */
+/** `kept`: the pods whose containers restart. Changes nothing. */
 export async function checkPodSteps(
   cluster: SetCluster,
   view: SetView,
   { stages, halfDone }: PlannedSteps,
   signal: AbortSignal,
   held: HeldPods | null = null,
+  kept: readonly Address[] = [],
 ): Promise<readonly HostProblem[]> {
   const api = { place: cluster.kubernetes, signal };
   const steps = stages.flatMap((stage) => stage.steps);
@@ -57,7 +57,7 @@ export async function checkPodSteps(
   );
   const pods = [...new Set(evicted.map(({ host }) => host))];
   const rebuilt = stages.flatMap(({ fresh }) => fresh).filter((address) => !added.includes(address));
-  const replaced = keepsPods({ stages }) ? (held?.pods ?? []) : pods;
+  const replaced = pods.filter((pod) => !kept.includes(pod));
   const problems = await Promise.all([
     added.length + leaving.length === 0
       ? []
@@ -264,7 +264,7 @@ function imageHints({ found }: SetCluster, view: SetView, pods: readonly Address
   return [
     hostHint(
       formatList(old),
-      `will get the new template of the StatefulSet${hasNewImage ? `, with the image ${next ?? ''}` : ''}`,
+      `will get a new pod with the new template of the StatefulSet${hasNewImage ? `, with the image ${next ?? ''}` : ''}`,
       hasNewImage
         ? 'Succession has not checked whether its ZooKeeper can join the present one'
         : 'the run stops at the first pod that does not return',

@@ -140,17 +140,16 @@ export async function examinePods(
       services.flatMap(({ version }) => version ?? []),
     );
     // A finding without a host does not block a repair, but these must.
-    const ofSteps =
-      obstacle === undefined
-        ? await checkPodSteps(watched, view, plan, signal, held)
-        : [defectProblem(obstacle)];
+    if (obstacle !== undefined) return [defectProblem(obstacle)];
+    const fates = await checkKeptPods(watched, view, plan, held);
+    const ofSteps = await checkPodSteps(watched, view, plan, signal, held, fates.staying);
     if (ofSteps.some(({ kind }) => kind !== 'hint')) return ofSteps;
     const work = { hosts: watched, signal, ...(request.say && { say: request.say }) };
     return [
       ...(await plannedPodDisks(work, request, findings)),
       ...(await checkWaitingPods(watched, plan, observeService)),
-      ...(await checkKeptPods(watched, view, plan, held)),
       ...ofSteps,
+      ...fates.problems,
     ];
   });
   const unread = new Map([

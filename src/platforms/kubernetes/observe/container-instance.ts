@@ -1,4 +1,4 @@
-// How a step of `--keep-pods` names the container that it may end: `UID/N`, the pod and the restarts of that container. Pure.
+// How a step that keeps its pod names the container that it may end: `UID/N`, the pod and the restarts of that container. Pure.
 
 import type { Pod } from '../api/objects.js';
 

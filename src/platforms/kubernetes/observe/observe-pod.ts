@@ -8,7 +8,7 @@ import { withWeightsRemedy } from './weighted-pods.js';
 import { type SetView, wantedPods, podInName } from '../api/read-set.js';
 import { containerInstance } from './container-instance.js';
 import { hasHold, hasOldTemplate, isReleasable, podState } from './pod-state.js';
-import { type SetHosts, votingPods } from './set-hosts.js';
+import { isPlannedToStay, type SetHosts, votingPods } from './set-hosts.js';
 
 /** The observations of one snapshot begin within this time. */
 export const sameMomentMs = 50;
@@ -36,12 +36,15 @@ export function withComparableList(cluster: SetCluster, service: ServiceObservat
   return fits ? { ...service, ensemble: null } : service;
 }
 
-function podInstance({ keepsPods, found }: SetHosts, view: SetView, address: Address): HostInstance {
+function podInstance(hosts: SetHosts, view: SetView, address: Address): HostInstance {
   const pod = view.pods.get(address);
-  const instance =
-    keepsPods === true && pod !== undefined
-      ? { id: containerInstance(pod, found.container), isOutdated: false }
-      : { id: pod?.metadata.uid ?? '', isOutdated: hasOldTemplate(view, address) };
+  const instance = {
+    id:
+      isPlannedToStay(hosts, address) && pod !== undefined
+        ? containerInstance(pod, hosts.found.container)
+        : (pod?.metadata.uid ?? ''),
+    isOutdated: hosts.kept?.kind !== 'all' && hasOldTemplate(view, address),
+  };
   if (pod === undefined || !hasHold(pod)) return instance;
   return { ...instance, hold: isReleasable(pod) ? 'disk-unchanged' : 'disk-changed' };
 }

@@ -4,6 +4,7 @@ import type { ClientReach } from '../../../clients/zookeeper/access.js';
 import type { Ports } from '../../../cluster-file/server-keys.js';
 import type { Resize } from '../../../model/change/replicas.js';
 import { type Address, type Ensemble, ensembleOf } from '../../../model/ensemble.js';
+import type { KeptPods } from '../../../planner/work/rolling.js';
 import type { Transport } from '../../../remote/transport.js';
 import { clientReachOf } from '../../../servers/host/access/client-access.js';
 import { findServer } from '../../../servers/member/discover/discovery-scripts.js';
@@ -22,8 +23,8 @@ export interface SetHosts extends SetCluster {
   readonly view: RecentView;
   /** Set for a run that changes the size. */
   readonly resize?: Resize;
-  /** Set for a run that restarts only the containers. */
-  readonly keepsPods?: true;
+  /** Set for a run that restarts containers. */
+  readonly kept?: KeptPods;
 }
 
 export function setHosts(described: SetCluster): SetHosts {
@@ -58,6 +59,11 @@ export function withFurtherPods(described: SetCluster, addresses: readonly Addre
       ),
     }));
   return { ...described, found: { ...found, pods: [...found.pods, ...further] } };
+}
+
+/** Whether the plan restarts only the container of this pod. */
+export function isPlannedToStay({ kept }: SetHosts, pod: Address): boolean {
+  return kept !== undefined && (kept.kind === 'all' || !kept.except.includes(pod));
 }
 
 export function votingPods({ found }: SetCluster): Ensemble {

@@ -73,7 +73,7 @@ export const kubernetesParsers: readonly Parser[] = [
   },
   {
     name: 'the processes of a container',
-    files: ['platforms/kubernetes/examine/kept-pods'],
+    files: ['platforms/kubernetes/observe/new-pod-need'],
     seeds: [linesOf('mayKill=yes', 'keeper=supervisord')],
     parse: (text) => keptPodProblems({ ...setHosts(withServers), ...reporting(text) }, view, 'zk-0'),
   },
