@@ -39,7 +39,7 @@ async function byUsualCommand(job: Job): Promise<void> {
 }
 
 /** The operator makes each change of the chart at once. */
-async function bySuccession(job: Job, ...options: readonly string[]): Promise<void> {
+async function bySuccession(job: Job): Promise<void> {
   const { namespace, from, to } = job;
   const file = join(lab.folder, `${namespace}.yaml`);
   const environment = [
@@ -62,7 +62,12 @@ async function bySuccession(job: Job, ...options: readonly string[]): Promise<vo
   // As the DNS of the lab.
   await appendFile(file, '  dnsSeconds: 5\n');
   const change = from === to ? '--restart' : `--replicas=${to}`;
-  await succession('apply', change, ...options, `--cluster=${file}`, '--yes', '--confirm=zk');
+  await succession('apply', change, `--cluster=${file}`, '--yes', '--confirm=zk');
+}
+
+async function withNewTemplate(job: Job): Promise<void> {
+  await lab.helm(job.namespace, { updateStrategy: 'OnDelete', settings: 'maxClientCnxns=100' });
+  await bySuccession(job);
 }
 
 async function whenServing(job: Job, members: number): Promise<void> {
@@ -109,7 +114,7 @@ try {
     for (const [by, way] of [
       ['usual', byUsualCommand],
       ['succession', bySuccession],
-      ...(from === to ? ([['keep-pods', (job: Job) => bySuccession(job, '--keep-pods')]] as const) : []),
+      ...(from === to ? ([['new-template', withNewTemplate]] as const) : []),
     ] as const) {
       const runs: Awaited<ReturnType<typeof measured>>[] = [];
       for (let round = 0; round < Number(values.rounds); round += 1)
