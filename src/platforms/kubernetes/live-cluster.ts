@@ -30,6 +30,7 @@ import { surveyPods } from './recovery/survey-pods.js';
 import { commandTimeoutOf } from '../../cluster-file/cluster-keys.js';
 import { withPodDisks } from './actions/keep-pod-disks.js';
 import { podDiskAccess } from './actions/pod-disk-access.js';
+import { underOperator } from './under-operator.js';
 
 export const parseKubernetesFile: ParseFile = (text, fileName) => {
   const parsed = parseSetFile(text, fileName);
@@ -65,6 +66,10 @@ const lateClientMs = 75_000;
 
 export function liveSet(described: SetCluster): LiveCluster {
   const hosts = setHosts(described);
+  return underOperator(hosts, plainSet(described, hosts));
+}
+
+function plainSet(described: SetCluster, hosts: SetHosts): LiveCluster {
   const { cluster, reach } = hosts;
   const disks: LiveCluster['disks'] = (signal) => podDiskAccess(hosts, hosts.transport, signal);
   return {
