@@ -41,8 +41,8 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid, controller: true }];
     await zk.kubectl('patch', 'statefulset', 'zk', '-p', JSON.stringify({ metadata: { ownerReferences } }));
     expect(expectStatus(await zk.run('status'), 0)).toContain('operator-owned');
-    expect(await refusal(5, '--restart')).toContain('make changes through the ConfigMap owner');
-    expect(expectStatus(await zk.run('recover', '--dry-run'), 5)).toContain('operator-owned');
+    expect(expectStatus(await zk.run('status'), 0)).toContain('scale its Deployment to 0');
+    expect(await refusal(5, '--replicas', '5')).toContain('change the size in the ConfigMap owner');
     expect(await zk.uids()).toEqual(uids);
   });
 
