@@ -1,6 +1,7 @@
 // What the checks of `status` have found at the end of a run.
 
 import * as z from 'zod';
+import { serverReportSchema } from '../../model/server-report.js';
 import { comparedDataSchema, remainingDefectSchema } from './member-check-schemas.js';
 
 export const finalVerdictSchema = z.object({
@@ -11,6 +12,8 @@ export const finalVerdictSchema = z.object({
   unreadLogs: z.array(z.string()).readonly().optional(),
   /** Other data, and what would keep a member from its next start or election. */
   defects: z.array(remainingDefectSchema.readonly()).readonly(),
+  /** What the members have reported. */
+  servers: z.array(serverReportSchema).readonly().optional(),
 });
 
 export type FinalVerdict = Readonly<z.infer<typeof finalVerdictSchema>>;

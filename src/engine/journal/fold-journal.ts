@@ -209,6 +209,7 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       return;
     case 'run-finished':
       if (record.verdict) draft.verdict = record.verdict;
+      draft.serversAtStop = record.verdict?.servers ?? [];
       return setStatus(draft, 'finished');
     case 'run-abandoned':
       return setStatus(draft, 'abandoned');

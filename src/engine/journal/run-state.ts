@@ -143,7 +143,7 @@ export interface RunState extends Pick<
     'reseed' | 'steps-reordered' | 'fewer-faults-tolerated' | 'mesos-restart'
   >[];
   readonly failure: Failure | null;
-  /** What the servers reported when the run stopped. Empty if they were not asked, or if the run has gone on. */
+  /** What the servers reported when the run stopped or finished. Empty if they were not asked, or if the run has gone on. */
   readonly serversAtStop: readonly ServerReport[];
   readonly verifiedWrites: Pick<RecordOf<'writes-verified'>, 'acknowledged' | 'members'> | null;
   /** The members whose files the run has copied after a loss. Absent: none. */

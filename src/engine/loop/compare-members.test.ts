@@ -59,7 +59,12 @@ test('each restart is followed by a comparison, the election by a reading of the
   const { trial, events } = await restarts('3.4.14');
   expect(await trial.start()).toEqual({ kind: 'finished' });
   expect(events).toEqual(['step', 'quick', 'step', 'quick', 'step', 'quick', 'deep', 'deep']);
-  expect((await trial.state()).verdict).toEqual({ failures: [], dataCompared: 'znodes', defects: [] });
+  expect((await trial.state()).verdict).toEqual({
+    failures: [],
+    dataCompared: 'znodes',
+    defects: [],
+    servers: [1, 2, 3].map((id): unknown => expect.objectContaining({ address: host(id), port: 'open' })),
+  });
 });
 
 test.each([

@@ -1,6 +1,7 @@
 // After the last election of a run: the deep check of the members, and the verdict that `status` would give.
 
 import { type Address, addressesIn } from '../../model/ensemble.js';
+import { serverReports } from '../../model/server-report.js';
 import { capital } from '../../model/wording.js';
 import { notRebuiltYet } from '../../planner/stage-state.js';
 import type { FinalVerdict } from '../contract/final-verdict.js';
@@ -18,7 +19,7 @@ export async function finalVerdict(run: Run): Promise<FinalVerdict | null> {
   const { platform, signal, log } = run;
   const state = log.state();
   const members = membersAtEnd(state);
-  const [{ checks, verdicts }, ensemble] = await Promise.all([
+  const [{ checks, verdicts }, { servers, ...ensemble }] = await Promise.all([
     platform.examine({ depth: 'deep', members, clusterFile: state.clusterFile, say: run.note }, signal),
     judgeEnsemble(run, members),
   ]);
@@ -43,6 +44,7 @@ export async function finalVerdict(run: Run): Promise<FinalVerdict | null> {
         remedy: reason === undefined ? remedy : `${notKeptWords(reason)}. ${capital(remedy)}`,
       };
     }),
+    servers,
   };
 }
 
@@ -69,7 +71,8 @@ async function judgeEnsemble(run: Run, members: readonly Address[]) {
     ]);
     const { reports, health } = healthIn(snapshot, to);
     const seen = { writes: health.writes, conflicts: ensembleConflicts(reports, health, to), dependent };
-    if (isLast || signal.aborted || failuresOf({ ...seen, findings: [] }).length === 0) return seen;
+    if (isLast || signal.aborted || failuresOf({ ...seen, findings: [] }).length === 0)
+      return { ...seen, servers: serverReports(snapshot.services) };
     await run.sleep(conflictRecheckMs, signal);
   }
 }

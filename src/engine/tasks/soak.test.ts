@@ -128,7 +128,10 @@ describe('the soak', () => {
     const trial = await soakTrial((sinceMs, { cluster }) => {
       if (sinceMs >= minuteMs) cluster.servers.halt('10.0.0.25');
     });
-    expect(await trial.start()).toMatchObject({ kind: 'stopped', failure: { code: 'soak' } });
+    expect(await trial.start()).toMatchObject({
+      kind: 'stopped',
+      failure: { code: 'soak', message: expect.stringMatching(/^the soak has failed: /) as unknown },
+    });
     expect(soakPieces(await trial.state())).toMatchObject([{ result: 'failed', done: null }]);
     trial.onRecord = ({ kind }) => {
       if (kind === 'rollback-started') throw new Crash();

@@ -94,7 +94,7 @@ async function watchPiece(run: Run, stage: Stage, lengthMs: number): Promise<Wai
     const seen = [`watched for ${duration(beforeMs + tookMs)}`, ...seenLines(failure)];
     const evidence = [failure.message, ...seen];
     await run.log.append({ kind: 'task-acted', id: piece, result: 'failed', evidence });
-    const message = `${sentence}: ${failure.message}`;
+    const message = `the soak has failed: ${failure.message}`;
     return stopped({ ...failure, code: 'soak', responsible: 'cluster', message });
   }
   const soFar = `watched for ${duration(beforeMs + tookMs)} of ${typedDuration(lengthMs)}`;

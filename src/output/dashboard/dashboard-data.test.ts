@@ -57,7 +57,7 @@ describe('what the dashboard draws', () => {
       next: [],
     } as const;
     expect(pictureNow({ ...state, status: 'stopped', failure }, null)).toMatchObject({
-      basis: 'failure',
+      basis: 'end',
       health: { votes: 1, writes: 'no' },
     });
   });

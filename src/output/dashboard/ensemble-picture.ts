@@ -40,7 +40,7 @@ export interface EnsemblePicture {
   /** Null: not observed yet. */
   readonly health: EnsembleHealth | null;
   /** Source of the data. */
-  readonly basis: 'seen' | 'predicted' | 'last-gate' | 'failure';
+  readonly basis: 'seen' | 'predicted' | 'last-gate' | 'end';
   /** Time of an observation from the journal, ms since the epoch; null for other sources. */
   readonly seenAt: number | null;
 }
@@ -87,7 +87,7 @@ export function pictureNow(
   return { ...pictureOf(state.plan, stage, markMissing(servers, done), services), basis, seenAt };
 }
 
-/** The newest observation in the journal: what the last gate of the stage saw, and what was seen when the run stopped. */
+/** The newest observation in the journal: what the last gate of the stage saw, and what was seen when the run stopped or finished. */
 function lastObservation(
   { failure, serversAtStop, lastAt }: RunState,
   stage: Stage,
@@ -101,7 +101,7 @@ function lastObservation(
   const after = (failure?.servers ?? serversAtStop).filter(isInStage);
   const unchanged = before.filter(({ address }) => after.every((report) => report.address !== address));
   const services = [...after, ...unchanged];
-  if (after.length > 0) return { basis: 'failure', seenAt: lastAt, services };
+  if (after.length > 0) return { basis: 'end', seenAt: lastAt, services };
   return { basis: 'last-gate', seenAt: last?.at ?? null, services };
 }
 
