@@ -12,7 +12,9 @@ export function firstOf(names: readonly string[], most: number = 10): string {
   return names.length > most ? `${named} and ${names.length - most} more` : named;
 }
 
+/** A first word such as `zk1`, `zoo.cfg` or `maxClientCnxns` is a name, and keeps its spelling. */
 export function capital(text: string): string {
+  if (/^\S*(?:\d|[a-z][A-Z]|\w[./_]\w)/.test(text)) return text;
   return text.slice(0, 1).toUpperCase() + text.slice(1);
 }
 
