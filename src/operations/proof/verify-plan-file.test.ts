@@ -19,7 +19,12 @@ describe('the examples', () => {
       /172\.31\.27\.57 and 172\.31\.31\.133 acknowledge write W.*172\.31\.27\.182, 172\.31\.30\.129 and 172\.31\.30\.220 elect 172\.31\.27\.182/,
     ],
     ['runbook-replacement', 0, 'log-split', /22\.240 recovers and votes/],
-    ['hold-back-too-early', 0, 'lost-write', /zk2 and zk3 acknowledge write W.*zk1, zk4 and zk5 elect zk1/],
+    [
+      'hold-back-too-early',
+      0,
+      'lost-write',
+      /Earlier, zk2 and zk3 acknowledged write W.*zk1, zk4 and zk5 elect zk1/,
+    ],
   ];
   test.each(cases)('%s breaks with %d faults: %s', (name, faults, broken, counterexample) => {
     const [prepared] = prepareStages(example(name));

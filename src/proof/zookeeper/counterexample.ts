@@ -116,8 +116,12 @@ function lossOf(compiled: CompiledSchedule, broken: BrokenRule, last: EnsembleTr
   const quorum = (list: View): string => `a quorum of ${listName(compiled, list)} (${list.size} members)`;
   const leader = at(topology.addresses, event.server);
   const isSplit = broken === 'split-brain';
+  // Without a second leader, the write is older than the last events: one of its holders can have stopped since.
+  const write = isSplit
+    ? clause(topology, holders, 'acknowledges', 'acknowledge')
+    : `Earlier, ${nameServers(topology, holders)} acknowledged`;
   return [
-    `${clause(topology, holders, 'acknowledges', 'acknowledge')} write W. This is ${quorum(view)}.`,
+    `${write} write W. This is ${quorum(view)}.`,
     `${isSplit ? 'At the same time, ' : ''}${electionClause(topology, event)}. This is ${quorum(leaderView)} without W.`,
     `${isSplit ? 'Two leaders acknowledge writes. ' : ''}When ${clause(topology, holders, 'follows', 'follow')} ${leader}, ZooKeeper truncates W. The write is lost.`,
   ];
