@@ -26,6 +26,8 @@ export { apply, type ApplyOptions, type ApplyOutcome } from './operations/apply.
 export { listBackups, type ListBackupsOptions, type ListBackupsOutcome } from './operations/list-backups.js';
 export type { BackupList, ListedBackup } from './output/recovery/backup-list.js';
 export { backup, type BackupOptions, type BackupOutcome } from './operations/backup.js';
+export { history, type HistoryOptions, type HistoryOutcome } from './operations/history.js';
+export type { History } from './output/history/history-schema.js';
 export { plan, type PlanOptions, type PlanOutcome } from './operations/plan.js';
 export { restore, type RestoreOptions, type RestoreOutcome } from './operations/restore.js';
 export { recover, type RecoverOptions, type RecoverOutcome } from './operations/recover.js';

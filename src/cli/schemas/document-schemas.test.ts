@@ -7,6 +7,7 @@ import { auditSchema } from '../../platforms/contract/address-audit.js';
 import { journalRecordSchema } from '../../engine/journal/events.js';
 import { liveReadingSchema } from '../../engine/journal/live-state.js';
 import { notificationSchema } from '../../engine/journal/notification.js';
+import { historySchema } from '../../output/history/history-schema.js';
 import { replaySchema } from '../../output/plan/replay-document.js';
 import { backupListSchema } from '../../output/recovery/backup-list.js';
 import { savedBackupSchema } from '../../output/recovery/backup-document.js';
@@ -36,6 +37,7 @@ const documentSchemas: Readonly<Record<string, z.ZodType>> = {
   backup: savedBackupSchema,
   backups: backupListSchema,
   tree: treeSchema,
+  history: historySchema,
   agents: agentsReportSchema,
   runs: runsSchema,
   notification: notificationSchema,

@@ -91,10 +91,14 @@ function namedDeletion(moment: PastMoment | undefined, typed: string): PastMomen
 /** `PathUtils.validatePath`. Java sees a character beyond U+FFFF as two from the first of these ranges. */
 const forbidden = /[\p{Cc}\u{D800}-\u{F8FF}\u{FFF0}-\u{10FFFF}]/u;
 
+export function isZnodePath(path: string): boolean {
+  return path.startsWith('/') && !forbidden.test(path) && !/\/\.\.?(?:\/|$)/.test(path);
+}
+
 /** Throws bad input. */
 export function restoredPathOf(typed: string, reserved: readonly string[]): string {
   const names = typed.split('/').filter((name) => name !== '');
-  if (!typed.startsWith('/') || forbidden.test(typed) || names.some((name) => name === '.' || name === '..'))
+  if (!isZnodePath(typed))
     throw badInput(`'${typed}' is no path of a znode.`, '  Write it from the root, such as /kafka/brokers.');
   const path = `/${names.join('/')}`;
   const top = reserved.find((one) => isInSubtree(path, one));

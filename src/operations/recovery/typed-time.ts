@@ -3,7 +3,7 @@
 import { parseDuration } from '../../model/typed-duration.js';
 import { formatList } from '../../model/wording.js';
 import type { PastMoment } from '../../planner/recovery/recovery.js';
-import { badInput, type ProblemError } from '../problem.js';
+import { badInput } from '../problem.js';
 import {
   dayMs,
   machineZone,
@@ -18,8 +18,25 @@ type Time = Extract<PastMoment, { readonly kind: 'time' }>;
 /** No transaction has a time outside these years, so such a value is a mistake. */
 const [earliest, latest] = [Date.UTC(2000, 0), Date.UTC(3000, 0)];
 
+class TimeError extends Error {
+  readonly remedy: string;
+
+  constructor(message: string, remedy: string) {
+    super(message);
+    this.remedy = remedy;
+  }
+}
+
 /** `now`: in ms since 1970, for `5m` and for a time without a day. Throws bad input. */
-export function typedTimeOf(typed: string, now: number): Time {
+export function typedTimeOf(typed: string, now: number, option = '--before'): Time {
+  try {
+    return timeIn(typed, now);
+  } catch (error) {
+    throw error instanceof TimeError ? badInput(`${option}: ${error.message}`, error.remedy) : error;
+  }
+}
+
+function timeIn(typed: string, now: number): Time {
   // Kafka's log has its time stamps in brackets.
   const text = typed.replace(/^\[(.*)]$/, '$1').replaceAll(/\s+/g, ' ');
   if (/^\d+$/.test(text)) throw bareNumber(text);
@@ -29,21 +46,21 @@ export function typedTimeOf(typed: string, now: number): Time {
   return time;
 }
 
-function noTime(typed: string): ProblemError {
-  return badInput(
-    `--before: '${typed}' is no time, and no zxid.`,
+function noTime(typed: string): TimeError {
+  return new TimeError(
+    `'${typed}' is no time, and no zxid.`,
     "  Write a time, such as 5m, 14:05, '14:05:30 UTC' or '2026-12-27 14:05 Europe/Berlin'. Or write a zxid, such as 0x100000261.",
   );
 }
 
 /** Each Unix time is a possible zxid too: in seconds of a standalone server, and in ms of an epoch of about 400. */
-function bareNumber(digits: string): ProblemError {
+function bareNumber(digits: string): TimeError {
   if (digits.length < 10 || digits.length > 19) return noTime(digits);
   const asZxid = `For a zxid in decimal, write 0x${BigInt(digits).toString(16)}.`;
   return unixTimeIn(`@${digits}`) === null
-    ? badInput(`--before: '${digits}' is no time, and a zxid begins with 0x.`, `  ${asZxid}`)
-    : badInput(
-        `--before: '${digits}' can be a Unix time or a zxid.`,
+    ? new TimeError(`'${digits}' is no time, and a zxid begins with 0x.`, `  ${asZxid}`)
+    : new TimeError(
+        `'${digits}' can be a Unix time or a zxid.`,
         `  For a Unix time, write @${digits}. ${asZxid}`,
       );
 }
@@ -93,15 +110,15 @@ function clockTimeIn(text: string, now: number): Time {
       ? lastShowing(zone, sinceMidnightMs, now)
       : momentsShowing(zone, midnightOf(parts, text) + sinceMidnightMs);
   if (at === undefined || twice !== undefined)
-    throw badInput(
-      `--before: the clocks of ${zone.name} show '${text}' ${at === undefined ? 'never' : 'twice'}, because of daylight saving time.`,
+    throw new TimeError(
+      `the clocks of ${zone.name} show '${text}' ${at === undefined ? 'never' : 'twice'}, because of daylight saving time.`,
       '  Write the time with UTC, or with an offset such as +01:00.',
     );
   const offset = utcOffsetWords(zone.offsetMsAt(at));
   // In summer, people write CET for both UTC+01:00 and the time on their clocks.
   if (zone.usedIn !== undefined && zone.usedIn.offsetMsAt(at) !== zone.offsetMsAt(at))
-    throw badInput(
-      `--before: ${zone.name} is ${offset}, but at that time ${zone.usedIn.name} has ${utcOffsetWords(zone.usedIn.offsetMsAt(at))}.`,
+    throw new TimeError(
+      `${zone.name} is ${offset}, but at that time ${zone.usedIn.name} has ${utcOffsetWords(zone.usedIn.offsetMsAt(at))}.`,
       `  Write ${offset} or ${zone.usedIn.name} in place of ${zone.name}.`,
     );
   const assumedZone = zone.name === 'UTC' ? offset : `${zone.name}, ${offset}`;
@@ -111,10 +128,10 @@ function clockTimeIn(text: string, now: number): Time {
 function typedZone(typed: string): TimeZone {
   const named = zoneNamed(typed);
   if (named.kind === 'zone') return named.zone;
-  throw badInput(
+  throw new TimeError(
     named.kind === 'ambiguous'
-      ? `--before: ${typed} is the name of several time zones: ${formatList(named.meanings)}.`
-      : `--before: '${typed}' is no time zone that Succession knows.`,
+      ? `${typed} is the name of several time zones: ${formatList(named.meanings)}.`
+      : `'${typed}' is no time zone that Succession knows.`,
     `  In its place, write UTC, an offset such as +01:00, or a name such as ${named.kind === 'ambiguous' ? named.meanings[0] : 'Europe/Berlin'}.`,
   );
 }
@@ -132,8 +149,8 @@ function midnightOf(parts: Parts, text: string): number {
   // February 30 would become a day in March.
   if (date.getUTCMonth() !== index || Number(parts['year']) < 2000) throw noTime(text);
   if (parts['weekday'] !== undefined && parts['weekday'].toLowerCase() !== weekdays[date.getUTCDay()])
-    throw badInput(
-      `--before: the day and the weekday in '${text}' contradict each other.`,
+    throw new TimeError(
+      `the day and the weekday in '${text}' contradict each other.`,
       '  Correct one of them.',
     );
   return date.getTime();

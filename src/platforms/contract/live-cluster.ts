@@ -97,6 +97,8 @@ export interface LiveCluster {
   ) => Promise<Result>;
   /** Reaches the running members and their files, for a restore from this source. */
   readonly serversFor: (source: WantedSource) => Omit<ClusterClient, 'signal'>;
+  /** The end of what a server has printed. Null: it can't be read. Absent: a script on its host reads that. */
+  readonly serverOutput?: ((member: Address, signal: AbortSignal) => Promise<string | null>) | undefined;
   /** `plan`: the one whose steps the platform checks or takes. */
   platformFor(observers: readonly KnownObserver[], plan?: Plan): Platform;
   /** The tasks around the stages of a plan. */

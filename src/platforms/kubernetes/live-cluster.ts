@@ -24,6 +24,7 @@ import { examinePods } from './examine/examine-pods.js';
 import { withNeededPods } from './examine/kept-pods.js';
 import { observePod, withComparableList } from './observe/observe-pod.js';
 import { podConditions } from './observe/pod-conditions.js';
+import { readPodLog } from './observe/pod-log.js';
 import { type SetHosts, setHosts, withFurtherPods } from './observe/set-hosts.js';
 import { podDriver } from './recovery/pod-driver.js';
 import { surveyPods } from './recovery/survey-pods.js';
@@ -98,6 +99,10 @@ function plainSet(described: SetCluster, hosts: SetHosts): LiveCluster {
     disks,
     withOpenDisks: ({ hosts: pods, use, ...set }, work) => withPodDisks({ ...set, hosts }, pods, use, work),
     serversFor: () => ({ cluster, transport: hosts.transport }),
+    serverOutput: async (pod, signal) => {
+      const log = await readPodLog({ place: described.kubernetes, signal }, pod, described.found.container);
+      return log.kind === 'answered' ? log.value : null;
+    },
     platformFor: (_, plan) => podPlatform(plan === undefined ? hosts : forPlan(hosts, plan)),
     runTasks: (plan) => {
       const recovery = recoveryOf(plan);

@@ -137,6 +137,14 @@ export function recoverCommandLine({
   return typedCommand(words.flat());
 }
 
+/** The command that looks into the source of this request. */
+export function lookingCommandLine(
+  name: 'tree' | 'history',
+  { clusterFile, source }: RecoveryRequest,
+): string {
+  return typedCommand(['succession', name, '--cluster', clusterFile, ...sourceOptions(source)]);
+}
+
 function sourceOptions(source: WantedSource): readonly string[] {
   switch (source.kind) {
     case 'best-disk':

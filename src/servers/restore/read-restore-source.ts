@@ -16,7 +16,7 @@ import { countingOpen, readingProgress } from '../storage/disk/read-disk.js';
 import { readDeleted } from '../storage/tree/read-deleted.js';
 import { readSubtree } from '../storage/tree/read-znodes.js';
 import { hasOverwrittenValues, loadOverwritten, RestoreFileError } from './restore-files.js';
-import { restoreRefusal } from './restore-refusal.js';
+import { lookingAdvice, restoreRefusal } from './restore-refusal.js';
 import type { SourceZnode } from './wanted-znodes.js';
 
 export interface ReadRestoreSource {
@@ -60,8 +60,14 @@ export async function readRestoreSource(
     others: [],
     leaders,
   });
-  if (found.kind === 'refused')
-    return { ...found, failure: { ...found.failure, seen: [...found.failure.seen, ...unread] } };
+  if (found.kind === 'refused') {
+    const { seen, next } = found.failure;
+    const looking = wanted.before === undefined ? [] : lookingAdvice(request);
+    return {
+      ...found,
+      failure: { ...found.failure, seen: [...seen, ...unread], next: [...next, ...looking] },
+    };
+  }
 
   const { at, needed } = found.content;
   const open = countingOpen(

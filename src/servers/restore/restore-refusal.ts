@@ -4,7 +4,11 @@ import { duration } from '../../model/duration.js';
 import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import type { Restore } from '../../planner/restore/restore.js';
 import { lowNumberWords, lowNumbersRisk } from '../../planner/restore/restore-plan.js';
-import { recoverCommandLine, type RecoveryRequest } from '../recovery/recovery-request.js';
+import {
+  lookingCommandLine,
+  recoverCommandLine,
+  type RecoveryRequest,
+} from '../recovery/recovery-request.js';
 import { writesToRaise } from './plan-changes.js';
 import { type LackOfRoom, maxExtraMs, writesMs } from './restore-load.js';
 import type { SourceRefused } from '../recovery/source/source-choices.js';
@@ -32,6 +36,14 @@ export function restoreRefusal(
       commands,
     },
   };
+}
+
+/** For a refusal that has not found the path, the deletion or the moment. */
+export function lookingAdvice(request: RecoveryRequest): readonly string[] {
+  return [
+    `see what was deleted, and when: ${lookingCommandLine('history', request)}`,
+    `see which znodes the source has: ${lookingCommandLine('tree', request)}`,
+  ];
 }
 
 export const loginRemedy =

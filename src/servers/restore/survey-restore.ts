@@ -16,7 +16,7 @@ import { type PlannedWrites, planWrites } from './plan-writes.js';
 import { readCapacity } from './read-capacity.js';
 import { readAdded, readPresent } from './read-present.js';
 import { readRestoreSource } from './read-restore-source.js';
-import { restoreRefusal } from './restore-refusal.js';
+import { lookingAdvice, restoreRefusal } from './restore-refusal.js';
 import { progressOf, throughAnyMember } from './restore-session.js';
 import { storedPath, type WantedZnode, wantedZnodes } from './wanted-znodes.js';
 
@@ -103,6 +103,7 @@ async function readWanted(site: RestoreSite, request: RestoreRequest): Promise<R
   return restoreRefusal(`the source has no znode ${path}`, notes, [
     'check the spelling. If the client has a chroot, put that before the path',
     'name a moment at which it existed with --before TIME, or its deletion with --before-delete PATH',
+    ...(source.kind === 'overwritten' ? [] : lookingAdvice(request)),
   ]);
 }
 

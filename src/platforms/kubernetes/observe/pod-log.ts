@@ -1,4 +1,4 @@
-// Finds the errors in the log of a container.
+// Reads the log of a container, and finds its errors.
 
 import { stripVTControlCharacters } from 'node:util';
 import type { Address } from '../../../model/ensemble.js';
@@ -10,21 +10,25 @@ import { type ApiReach, runKubectl, type ApiAnswer } from '../api/kubectl.js';
 /** The gates of a run alone make a server log a thousand lines a minute. */
 const limits = ['--tail=5000', '--limit-bytes=4000000'];
 
+/** The end of the log. Read-only. */
+export function readPodLog(
+  { place, signal }: ApiReach,
+  pod: Address,
+  container: string,
+): Promise<ApiAnswer<string>> {
+  return runKubectl(['logs', `pod/${pod}`, `--container=${container}`, ...limits], signal, '', place);
+}
+
 /**
  * The errors of the newest container that has written a log, which can have ended. A stopped
  * container runs no script, so log-errors.sh runs on this machine. Read-only.
  */
 export async function readLogErrors(
-  { place, signal }: ApiReach,
+  reach: ApiReach,
   pod: Address,
   container: string,
 ): Promise<ApiAnswer<readonly string[]>> {
-  const log = await runKubectl(
-    ['logs', `pod/${pod}`, `--container=${container}`, ...limits],
-    signal,
-    '',
-    place,
-  );
+  const [log, { signal }] = [await readPodLog(reach, pod, container), reach];
   if (log.kind === 'failed') return log;
   const script = shellScript(logErrorsLibrary, 'log_errors | tail -n 40');
   // Bitnami's start scripts write colours.

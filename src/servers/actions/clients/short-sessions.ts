@@ -55,7 +55,7 @@ export function shorterThan(expectedGapMs: number, all: readonly ConnectedSessio
   return { expectedGapMs, sessions: sessions.slice(0, maxGroups) };
 }
 
-async function adminOf(hosts: SessionHosts, member: Address): Promise<AdminPlace | null> {
+export async function adminOf(hosts: SessionHosts, member: Address): Promise<AdminPlace | null> {
   const host = await observeHost(hosts, member);
   return host.kind === 'observed' ? adminPlaceIn(host.settings) : null;
 }

@@ -48,10 +48,10 @@ export interface Deletion {
 }
 
 export const maxDeletionPauseMs = 60_000;
-const typingMs = 3000;
-const shortLifeMs = 60_000;
+export const typingMs = 3000;
+export const shortLifeMs = 60_000;
 /** The leader deletes empty containers and expired TTL znodes without a session. */
-const noSession = 0n;
+export const noSession = 0n;
 
 /** One znode that a step has deleted. */
 interface Removal {

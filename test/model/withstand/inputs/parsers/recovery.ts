@@ -26,7 +26,8 @@ import { snapshotWith } from '../../../../support/zookeeper/tree-files.js';
 import { FormatError } from '../../../../../src/servers/storage/formats/byte-window.js';
 import { readHeap, readLoadSettings } from '../../../../../src/servers/recovery/preflight/load-settings.js';
 import { TreeReader } from '../../../../../src/servers/storage/tree/read-tree.js';
-import { type Parser, printing, reporting } from '../parser.js';
+import { sessionAddressesIn } from '../../../../../src/servers/actions/clients/session-clients.js';
+import { linesOf, type Parser, printing, reporting } from '../parser.js';
 import { sourceOf } from '../../../../../src/operations/recovery/recovery-fields.js';
 import { ProblemError } from '../../../../../src/operations/problem.js';
 import { realReplica } from '../../../../support/dcos/real-replica.js';
@@ -268,6 +269,18 @@ export const recoveryParsers: readonly Parser[] = [
       const chunks = bytesFromHost(hosts, { dial: 'a', script: () => '' }, '/log.1', 'all');
       return buffer(chunks).catch(unknownBecause);
     },
+  },
+  {
+    name: 'sessions in the log of a server',
+    files: ['servers/actions/clients/session-clients'],
+    seeds: [
+      linesOf(
+        'INFO Established session 0x100 with negotiated timeout 6000 for client /10.0.1.7:40312',
+        'it probably closed the socket: address = /[::1]:40312, session = 0x101',
+        'session=0x102\tuser=app\tip=10.0.1.7\toperation=delete',
+      ),
+    ],
+    parse: (text) => [...sessionAddressesIn(text)],
   },
   {
     name: 'the size of a stored file',
