@@ -1,4 +1,4 @@
-// `npm run bench:recover [MEGABYTES] [ROUNDS] [backup|restore|recovery]`. backup.ts and restore.ts have the first two parts.
+// `npm run bench:recover [MEGABYTES] [ROUNDS] [backup|restore|inspect|recovery]`. The first three parts have files of their names.
 //
 // In the last part, two of three hosts are lost. Measures the time from the start of
 // `succession recover` to the first acknowledged write, beside a script that copies the same files to the same hosts
@@ -22,6 +22,7 @@ import { quote } from '../../src/remote/quote.js';
 import { testLab } from '../../test/support/zookeeper/lab.js';
 import { testSshd } from '../../test/support/zookeeper/ssh-server.js';
 import { backupTable, secondsCell } from './backup.js';
+import { inspectTables } from './inspect.js';
 import { signal, sleep } from './measure.js';
 import { restoreTables } from './restore.js';
 import { median } from './rounds.js';
@@ -40,6 +41,8 @@ if (asksFor('backup'))
 if (asksFor('restore'))
   for (const table of await restoreTables(megabytes, rounds))
     writeFileSync(1, `${markdownTable(table).join('\n')}\n\n`);
+if (asksFor('inspect'))
+  for (const table of await inspectTables(rounds)) writeFileSync(1, `${markdownTable(table).join('\n')}\n\n`);
 if (!asksFor('recovery')) process.exit();
 
 const { home, lab, end } = await testLab([...lost, survivor], added, null, 2000, { idPolicy: 'explicit' });
