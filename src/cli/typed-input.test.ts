@@ -301,7 +301,6 @@ test.each([
   ],
   ['apply --replace zk2 zk4', 'succession apply --replace zk2=zk4'],
   ['plan --current zk1, zk2, zk3 --restart', 'succession plan --current zk1,zk2,zk3 --restart'],
-  ['status zk1:2181', 'succession init zk1:2181'],
   ['status prod.yaml', 'succession status --cluster prod.yaml'],
   ['init genconf/config.yaml', 'succession init --genconf genconf'],
 ])('%s prints the command that is meant', async (typed, meant) => {

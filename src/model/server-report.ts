@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import type { Address } from './ensemble.js';
 import type { Explanation } from './explanation.js';
+import type { ServerLoad } from './server-load.js';
 
 const nullableInt = z.int().nullable();
 
@@ -68,6 +69,10 @@ export interface ServiceObservation extends ServerReport {
   readonly connections?: number | null;
   /** Requests of its clients that it has not answered yet; absent or null: not known. */
   readonly outstanding?: number | null;
+  /** Absent: it does not serve. */
+  readonly load?: ServerLoad;
+  /** The `server.N` and `group.N` lines as it has told them, with ports and observers. Absent: it has not. */
+  readonly listLines?: string;
   /**
    * False: the server allows neither `mntr` nor its admin server, so some of these figures are not known.
    * Absent: true.

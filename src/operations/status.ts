@@ -9,16 +9,22 @@ import { deadline, deepCheckLimitMs } from './cluster/cluster.js';
 import { clusterFile, readClusterInOutage } from './cluster/cluster-file.js';
 import { identityOf } from './cluster/cluster-runs.js';
 import { localRuns, unlockedRecovery } from './cluster/local-runs.js';
+import { readPortsStatus } from './cluster/read-ports-status.js';
 import { readStatus } from './cluster/read-status.js';
 import { asOpenRun } from './history/read-open-run.js';
 import { commonFields, lineSchema, operate } from './operate.js';
 import type { Operator } from './operator.js';
-import type { Failed } from './problem.js';
+import { badInput, type Failed } from './problem.js';
 
 const requestSchema = z.strictObject({
   ...commonFields,
   /** The cluster file. Default: `succession.yaml` in the current folder. */
   cluster: lineSchema.optional(),
+  /**
+   * Instead of a cluster file: servers such as `zk1:2181,zk2:2181/kafka`. Only their client ports and admin servers are asked,
+   * and nothing is written.
+   */
+  connectionString: z.string().optional(),
   /** Also verify the newest snapshot and the transaction logs of each member. */
   deep: z.boolean().default(false),
 });
@@ -34,8 +40,18 @@ export type StatusOutcome =
 
 /** Observes a cluster. It changes nothing, and does not wait long for hosts that are unreachable. */
 export function status(options: StatusOptions = {}, operator: Operator = {}): Promise<StatusOutcome> {
-  return operate(requestSchema, options, operator, (context, request) =>
-    withReachabilityMonitor(
+  return operate(requestSchema, options, operator, async (context, request) => {
+    if (request.connectionString !== undefined) {
+      if (request.cluster !== undefined)
+        throw badInput('`status` takes a connection string or a cluster file, but not both.');
+      if (request.deep)
+        throw badInput(
+          '--deep reads the disks of the members, so it needs a cluster file instead of a connection string.',
+          '  To write one: succession init HOST',
+        );
+      return outcomeOf(await readPortsStatus(request.connectionString, context.signal));
+    }
+    return withReachabilityMonitor(
       deadline(request.deep ? deepCheckLimitMs : 60_000, context.signal),
       async (monitor) => {
         const file = clusterFile(context, request.cluster);
@@ -54,9 +70,12 @@ export function status(options: StatusOptions = {}, operator: Operator = {}): Pr
         const openRun = await asOpenRun(context.home, state);
         const found = openRun === null ? observed : { ...observed, openRun };
         const next = commandsAfterStatus(found, cluster.platform, request.cluster ?? '', cluster.startLine);
-        const kind = isWorking(found) ? 'healthy' : 'unhealthy';
-        return { kind, status: next.length === 0 ? found : { ...found, next } } as const;
+        return outcomeOf(next.length === 0 ? found : { ...found, next });
       },
-    ),
-  );
+    );
+  });
+}
+
+function outcomeOf(found: ClusterStatus): StatusOutcome {
+  return { kind: isWorking(found) ? 'healthy' : 'unhealthy', status: found };
 }

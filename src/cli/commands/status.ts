@@ -14,6 +14,7 @@ export function statusCommand(program: Program): Command {
     .description(
       'Show id, role and epoch of each member, and how many failures the ensemble tolerates. Check that each member could start again, and has the same data. For DC/OS also show Exhibitor, Mesos and the agents.',
     )
+    .argument('[servers...]', 'connection string, to ask the client ports without a cluster file')
     .addOption(clusterOption())
     .option(
       '--deep',
@@ -25,6 +26,10 @@ export function statusCommand(program: Program): Command {
       'succession status',
     )
     .example(
+      'Ask the servers of a connection string, without SSH',
+      'succession status zk1:2181,zk2:2181/kafka',
+    )
+    .example(
       'Print metrics for Prometheus, or act as a plugin of Nagios',
       'succession status -o prometheus',
       'succession status --cluster succession.yaml -o nagios',
@@ -32,23 +37,33 @@ export function statusCommand(program: Program): Command {
     .note(
       'Exit status: 0 clients can write and the members agree, also in their data; 5 otherwise, or not known.\nWith -o nagios: 0 healthy, 1 at risk, 2 failing, 3 unknown.',
     )
-    .action(async (options: { cluster?: string; deep?: boolean }, command: Command) => {
-      const context = program.context(command);
-      const outcome = unlessFailed(
-        context,
-        await status(
-          { cluster: options.cluster, deep: options.deep, home: context.home },
-          terminalOperator(context),
-        ),
-      );
-      const { output, terminal } = context;
-      if (output === 'nagios') {
-        const result = nagiosResult(outcome.status);
-        terminal.out(result.text);
-        return program.end(result.exitStatus);
-      }
-      if (output === 'prometheus') terminal.out(prometheusText(outcome.status, terminal.now()));
-      else printResult(context, outcome.status, viewsOf(statusDocument(outcome.status, context.details)));
-      if (outcome.kind !== 'healthy') program.end(exitStatus.notAsExpected);
-    });
+    .action(
+      async (servers: readonly string[], options: { cluster?: string; deep?: boolean }, command: Command) => {
+        const context = program.context(command);
+        // A variable is meant for all commands, and the argument for this one.
+        const typed = (name: keyof typeof options): boolean =>
+          servers.length === 0 || command.getOptionValueSource(name) === 'cli';
+        const outcome = unlessFailed(
+          context,
+          await status(
+            {
+              connectionString: servers.length === 0 ? undefined : servers.join('\n'),
+              cluster: typed('cluster') ? options.cluster : undefined,
+              deep: typed('deep') ? options.deep : undefined,
+              home: context.home,
+            },
+            terminalOperator(context),
+          ),
+        );
+        const { output, terminal } = context;
+        if (output === 'nagios') {
+          const result = nagiosResult(outcome.status);
+          terminal.out(result.text);
+          return program.end(result.exitStatus);
+        }
+        if (output === 'prometheus') terminal.out(prometheusText(outcome.status, terminal.now()));
+        else printResult(context, outcome.status, viewsOf(statusDocument(outcome.status, context.details)));
+        if (outcome.kind !== 'healthy') program.end(exitStatus.notAsExpected);
+      },
+    );
 }

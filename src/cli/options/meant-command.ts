@@ -80,7 +80,7 @@ const takesHosts = /[<[](?:1:)?A\b|<OLD=NEW>|--for /;
  * `words`: all that follow the name of `command`.
  */
 export function refuseStrayHosts(command: Command, words: Words): void {
-  if (command.name() === 'status' && operandsOf(words).length > 0) throw statusOfHosts(operandsOf(words));
+  if (command.name() === 'status') refuseFileAsServer(operandsOf(words));
   const strays = words.flatMap((flag, index) => {
     const hosts = operandsOf(words.slice(index + 1));
     return areStray(command, flag, hosts) ? [{ flag, index, hosts }] : [];
@@ -117,17 +117,13 @@ function areStray(command: Command, flag: string, hosts: Words): boolean {
   return argument === undefined || !isArgument;
 }
 
-function statusOfHosts(words: Words): Error {
-  const [first = ''] = words;
-  return /\.ya?ml$/.test(first) || existsSync(first)
-    ? badInput(
-        '`status` takes the cluster file as an option. Use:',
-        `  ${shown(['status', '--cluster', first])}`,
-      )
-    : badInput(
-        '`status` takes no hosts: it shows all members of the cluster file. To write that file and see the status, use:',
-        `  ${shown(['init', ...hostsOr(words, [])])}`,
-      );
+function refuseFileAsServer([first = '']: Words): void {
+  // A folder can have the name of a host.
+  if (/\.ya?ml$/.test(first) || (existsSync(first) && statSync(first).isFile()))
+    throw badInput(
+      '`status` takes the cluster file as an option. Use:',
+      `  ${shown(['status', '--cluster', first])}`,
+    );
 }
 
 /**

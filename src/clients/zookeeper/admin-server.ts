@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { type RequestJson, requestJson } from '../http.js';
 import type { SecureClient } from '../socket.js';
 import { type ConfigurationAnswer, type MonitorAnswer, type Parsed } from './four-letter-answers.js';
+import { type LoadFigures, loadKeys } from './load-figures.js';
 import { type NameServer, votersIn } from './server-lines.js';
 import { bracketed } from './server-value.js';
 import type { Connector } from '../connector.js';
@@ -43,6 +44,9 @@ interface AdminAnswers {
   readonly configuration: Parsed<ConfigurationAnswer> | null;
   /** Another command has got its answer, so no firewall is the cause. */
   readonly isMonitorLost?: true;
+  readonly figures?: LoadFigures;
+  /** The voters, as lines of a server list. */
+  readonly listLines?: string;
 }
 
 /** `Commands.runCommand`: the same sentence as for a four-letter word. */
@@ -52,9 +56,11 @@ const notServing = z
 
 const count = z.number().min(0).transform(Math.round).nullable().default(null);
 
+const figure = z.number().min(0).optional().catch(undefined);
+
 /** `Commands.MonitorCommand`. */
 const monitorSchema = z
-  .object({
+  .looseObject({
     server_state: z.string(),
     synced_followers: count,
     followers: count,
@@ -63,7 +69,8 @@ const monitorSchema = z
     approximate_data_size: count,
     peer_state: z.string().nullable().default(null),
   })
-  .transform((answer): MonitorAnswer => ({
+  .transform((answer): MonitorAnswer & { readonly figures: LoadFigures } => ({
+    figures: Object.fromEntries(loadKeys.map((key) => [key, figure.parse(answer[key])])),
     syncedFollowers: answer.synced_followers,
     followers: answer.followers,
     leaderUptimeMs: answer.leader_uptime,
@@ -101,6 +108,7 @@ const listSchema = z
         server_addresses: z.array(z.string()).min(1),
         election_addresses: z.array(z.string()).min(1),
         learner_type: z.string(),
+        client_address: z.string().catch(''),
       }),
     ),
   })
@@ -113,10 +121,11 @@ const listSchema = z
             server_addresses: [address],
             election_addresses: [election = ''],
             learner_type: role,
+            client_address: client,
           },
         ]) => {
           const electionPort = election.slice(election.lastIndexOf(':') + 1);
-          return `server.${id}=${address}:${electionPort}:${role}`;
+          return `server.${id}=${address}:${electionPort}:${role}${client === '' ? '' : `;${client}`}`;
         },
       )
       .join('\n'),
@@ -164,6 +173,8 @@ export async function queryAdminServer(
   const ensemble = read?.kind === 'read' && read.voters.length > 0 ? read.voters : null;
   return {
     monitor,
+    ...(monitor?.kind === 'parsed' && { figures: monitor.value.figures }),
+    ...(ensemble !== null && list?.kind === 'parsed' && { listLines: list.value }),
     ...(silent.has('monitor') && { isMonitorLost: true }),
     configuration: {
       kind: 'parsed',

@@ -1,5 +1,6 @@
 import type { Ensemble } from '../../model/ensemble.js';
 import type { ServerReport } from '../../model/server-report.js';
+import { loadKeys } from './load-figures.js';
 import { type NameServer, votersIn } from './server-lines.js';
 
 /** The role of a server that serves. */
@@ -109,10 +110,11 @@ const monitorKeys = [
   'zk_peer_state',
 ] as const;
 
-const otherFigure = new RegExp(`^(?!(?:${monitorKeys.join('|')})\\t)zk_`);
+const neededKeys = [...monitorKeys, ...loadKeys.map((key) => `zk_${key}`)];
+const otherFigure = new RegExp(`^(?!(?:${neededKeys.join('|')})\\t)zk_`);
 
 /**
- * Whether {@link parseMonitorAnswer} needs this line. The answer can have any length: ZooKeeper 3.6 and later report several
+ * Whether {@link parseMonitorAnswer} or `parseLoadFigures` needs this line. The answer can have any length: ZooKeeper 3.6 and later report several
  * figures for every node directly below the root.
  */
 export function isMonitorLine(line: string): boolean {

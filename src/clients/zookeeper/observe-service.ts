@@ -14,6 +14,7 @@ import {
   parseServerAnswer,
   type ServerAnswer,
 } from './four-letter-answers.js';
+import { type LoadFigures, parseLoad, parseLoadFigures } from './load-figures.js';
 import { readLoadedList } from './reconfigure.js';
 import type { NameServer } from './server-lines.js';
 
@@ -31,6 +32,8 @@ interface ObserveOptions {
   readonly refusals?: Refusals;
   /** Gives the addresses of the server list. */
   readonly nameServer?: NameServer;
+  /** A session is two transactions. Without one, the server list can stay unknown. */
+  readonly withoutSession?: true;
 }
 
 /** The answers to `srvr`, `mntr` and `conf`. Null: no answer. */
@@ -39,6 +42,8 @@ interface Answers {
   readonly monitor: Parsed<MonitorAnswer> | null;
   readonly configuration: Parsed<ConfigurationAnswer> | null;
   readonly unanswered?: string;
+  readonly figures: LoadFigures | undefined;
+  readonly listLines: string | undefined;
 }
 
 /**
@@ -79,6 +84,10 @@ export async function observeService(
     server: read(srvr, parseServerAnswer),
     monitor: read(mntr, parseMonitorAnswer),
     configuration: read(conf, (text) => parseConfigurationAnswer(text, options.nameServer)),
+    figures: parseLoadFigures(textOf(mntr)),
+    listLines: textOf(conf)
+      .match(/^(?:server|group)\.\d+=.*$/gm)
+      ?.join('\n'),
   };
   if (words.monitor?.kind === 'not-allowed') refusals.set('mntr', mntr);
   if (words.configuration?.kind === 'not-allowed') refusals.set('conf', conf);
@@ -115,6 +124,8 @@ export async function observeService(
     outstanding,
     nodeCount: parsedValue(server)?.nodeCount ?? null,
     connections: parsedValue(server)?.connections ?? null,
+    ...(mode !== null && { load: parseLoad(textOf(srvr), answers.figures) }),
+    ...(answers.listLines !== undefined && { listLines: answers.listLines }),
     isMonitored: answers.monitor?.kind !== 'not-allowed',
     ...(answers.unanswered !== undefined && { unanswered: answers.unanswered }),
     ...unansweredOf(version, mntr, conf),
@@ -149,7 +160,7 @@ const portStates = {
 async function withOtherSources(
   words: Answers,
   { address, port }: { readonly address: string; readonly port: number },
-  { signal: stop, access, findSettings, nameServer }: ObserveOptions,
+  { signal: stop, access, findSettings, nameServer, withoutSession }: ObserveOptions,
 ): Promise<Answers> {
   const version = parsedValue(words.server)?.version ?? '3.4.';
   const isComplete = [words.monitor, words.configuration].every((answer) => answer?.kind !== 'not-allowed');
@@ -178,10 +189,13 @@ async function withOtherSources(
     ...words,
     monitor,
     configuration,
+    figures: admin?.figures ?? words.figures,
+    listLines: words.listLines ?? admin?.listLines,
     ...(lacksDigests && { unanswered: 'its admin server has not answered monitor' }),
   };
   if (allowed(words.configuration) !== null || (parsedValue(configuration)?.ensemble ?? null) !== null)
     return known;
+  if (withoutSession === true) return known;
   // `QuorumPeer.start` loads the list of an old snapshot. Only learners, and servers with `reconfigEnabled=true`, replace it by their own.
   const mode = parsedValue(words.server)?.mode;
   const isLearner = mode === 'follower' || mode === 'observer';
@@ -203,6 +217,10 @@ export const tlsRemedy =
 
 function read<T>(answer: FourLetterAnswer, parse: (text: string) => Parsed<T>): Parsed<T> | null {
   return answer.kind === 'answered' ? parse(answer.text) : null;
+}
+
+function textOf(answer: FourLetterAnswer): string {
+  return answer.kind === 'answered' ? answer.text : '';
 }
 
 function isStatusUnknown(text: string, server: Parsed<ServerAnswer> | null): boolean {

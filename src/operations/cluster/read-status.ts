@@ -2,7 +2,11 @@
 
 import type { ReachabilityMonitor } from '../../clients/reachability-monitor.js';
 import type { ServiceStatus } from '../../engine/contract/service-status.js';
-import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
+import {
+  type ClusterSnapshot,
+  observeServices,
+  type Services,
+} from '../../engine/observe/cluster-snapshot.js';
 import { conflictRecheckMs } from '../../engine/observe/ensemble-conflicts.js';
 import { type Address, addressesIn, addressOf } from '../../model/ensemble.js';
 import { withFittingRemedies } from '../../output/status/fit-remedies.js';
@@ -18,6 +22,7 @@ import { deadline, deepCheckLimitMs } from './cluster.js';
 import { type LocalRuns, noLocalRuns } from './local-runs.js';
 import { isReachable, observeCluster } from './observe-cluster.js';
 import { type Survey, surveyCluster, type SurveyPorts } from './survey-cluster.js';
+import { withLoadAlarms } from './watch-load.js';
 import type { MemberChecks } from '../../engine/contract/member-checks.js';
 
 /** What `status` has besides the cluster. With `monitor`, it does not wait for unreachable hosts. */
@@ -35,7 +40,7 @@ interface StatusSources {
 /** Observes the present members, and observes them again if they contradict each other. */
 export async function readStatus(filed: LiveCluster, sources: StatusSources = {}): Promise<ClusterStatus> {
   const { stop, runs = noLocalRuns } = sources;
-  const { readServices, readChecks, ...live } = livePorts(filed, sources);
+  const { readServices, readChecks, askPorts, ...live } = livePorts(filed, sources);
   const { name, ensemble, hosts } = filed;
   const survey = (): Promise<Survey> =>
     surveyCluster({ ...live, ...runs }, { ensemble, hosts: hosts.listed });
@@ -51,6 +56,7 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
     await pause(conflictRecheckMs, deadline(30_000, stop));
     status = statusOf(name, ensemble, await survey());
   }
+  status = await withLoadAlarms(status, askPorts, stop);
   const lostLock = first.lock.kind === 'free' && status.run === null ? await runs.expectedHolder() : null;
   if (lostLock !== null) status = { ...status, lostLock };
   const voters = status.members.flatMap(({ id, observer, address }) =>
@@ -68,7 +74,7 @@ export async function readStatus(filed: LiveCluster, sources: StatusSources = {}
   return withVerdict(services === null ? status : withServices(status, services));
 }
 
-function withVerdict(status: ClusterStatus): ClusterStatus {
+export function withVerdict(status: ClusterStatus): ClusterStatus {
   const { schema, cluster, ...rest } = status;
   return { schema, cluster, verdict: judgeStatus(status).verdict, ...rest };
 }
@@ -88,6 +94,7 @@ interface LivePorts extends Omit<SurveyPorts, keyof LocalRuns> {
   /** Null on a platform without other services. */
   readonly readServices: (members: readonly Address[]) => Promise<ServiceStatus | null>;
   readonly readChecks: (members: readonly Address[]) => Promise<MemberChecks>;
+  readonly askPorts: (members: readonly Address[], signal: AbortSignal) => Promise<Services>;
 }
 
 function livePorts(
@@ -108,6 +115,7 @@ function livePorts(
       return hosts.map(({ address }) => address);
     },
     observe: (addresses): Promise<ClusterSnapshot> => observeCluster(over(addresses), stop),
+    askPorts: (members, signal) => observeServices(over(members).platformFor([]), members, signal),
     readLock: (members) => zookeeperLock(cluster.reach, members).holder(deadline(3000, stop)),
     readChecks: async (members) => {
       const signal = deadline(depth === 'quick' ? 30_000 : deepCheckLimitMs, stop);

@@ -69,7 +69,11 @@ const withOwnRemedy: readonly MemberFinding['code'][] = [
 ];
 
 /** The findings, the worst first. Without `details`, each check shows only its first host in full. */
-export function findingBlocks(checks: MemberChecks, details: boolean): readonly Block[] {
+export function findingBlocks(
+  checks: MemberChecks,
+  details: boolean,
+  scope: string = scopeSentence(checks),
+): readonly Block[] {
   const groups = new Map<string, MemberFinding[]>();
   for (const [index, finding] of unreadFirst(checks.findings).entries()) {
     // Two disks never have the same damage.
@@ -85,7 +89,7 @@ export function findingBlocks(checks: MemberChecks, details: boolean): readonly 
   const closing = [
     ...(hidden.length === 0 ? [] : [`Also found: ${formatList([...new Set(hidden)])}. Add --details.`]),
     ...notComparedWords(checks).map((clause) => `Not compared: on ${clause}.`),
-    scopeSentence(checks),
+    scope,
   ];
   return [...shown.flatMap(blocksOf), list(closing)];
 }

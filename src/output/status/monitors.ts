@@ -3,7 +3,8 @@
 
 import { oneLine } from '../../model/visible.js';
 import { unreadFirst, findingLabel } from './check-findings.js';
-import { conflictWords } from './health-wording.js';
+import { loadGauges, loadLines } from './load-wording.js';
+import { conflictWordsIn } from './ports-only-wording.js';
 import { type StatusVerdict, type ClusterStatus, verdictNames } from './status-schema.js';
 import { judgeStatus, verdictLine } from './verdict.js';
 
@@ -43,6 +44,20 @@ export function prometheusText(status: ClusterStatus, nowMs: number): string {
         `mesos_${hosts}`,
         `The number of ${hosts} that are registered with the Mesos leader, and of the others.`,
         figures.map(([state, count]) => [{ state }, count]),
+      ),
+    ),
+    ...loadGauges.flatMap(([key, name, help]) => {
+      const samples = status.members.flatMap(({ address: host, load }) => {
+        const value = load?.[key] ?? null;
+        return value === null ? [] : [[{ host }, key.endsWith('Ms') ? value / 1000 : value] as const];
+      });
+      return samples.length === 0 ? [] : gauge(`member_${name}`, help, samples);
+    }),
+    gauge(
+      'load_alarms',
+      '1 for each figure of a member that is alarming now.',
+      status.members.flatMap(({ address: host, loadAlarms = [] }) =>
+        loadAlarms.map(({ kind }) => [{ host, kind }, 1] as const),
       ),
     ),
     gauge('status_timestamp_seconds', 'When the ensemble was checked.', [[{}, Math.floor(nowMs / 1000)]]),
@@ -90,7 +105,12 @@ export function nagiosResult(status: ClusterStatus): PluginResult {
   const details = unreadFirst(checks?.findings ?? []).map(
     (one) => `${findingLabel(one).text} (${one.code}): ${one.host ?? cluster}: ${one.seen}`,
   );
-  const lines = [`${cluster}: ${verdictLine(judged).text}`, ...conflicts.map(conflictWords), ...details];
+  const lines = [
+    `${cluster}: ${verdictLine(judged).text}`,
+    ...conflicts.map((conflict) => conflictWordsIn(status, conflict)),
+    ...loadLines(status),
+    ...details,
+  ];
   const counts = registrationFigures(status).flatMap(({ hosts, figures }) =>
     figures.map(([state, count]) => ` ${hosts}_${state}=${count}`),
   );

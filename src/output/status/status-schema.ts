@@ -5,6 +5,7 @@ import { offeredCommandSchema } from '../../engine/contract/lost-member-schemas.
 import { memberChecksSchema } from '../../engine/contract/member-check-schemas.js';
 import { serviceStatusSchema } from '../../engine/contract/service-status.js';
 import { conflictKinds } from '../../engine/observe/ensemble-conflicts.js';
+import { loadAlarmSchema, serverLoadSchema } from '../../model/server-load.js';
 import { openRunSchema } from './open-run.js';
 
 /** One host of `status`, as JSON. */
@@ -35,6 +36,10 @@ const memberSchema = z.object({
   noAnswerCause: z.string().optional(),
   /** A command has not ended, but the client port accepts or refuses connections. So the machine runs. */
   slow: z.literal(true).optional(),
+  /** Absent: it does not serve. */
+  load: serverLoadSchema.optional(),
+  /** Absent: nothing is alarming. An alarm does not change the verdict. */
+  loadAlarms: z.array(loadAlarmSchema).readonly().optional(),
 });
 
 export type MemberStatus = z.infer<typeof memberSchema>;
@@ -51,6 +56,11 @@ export const statusSchema = z.object({
   verdict: z.enum(verdictNames).optional(),
   /** As in the cluster file. Absent before 0.3.0. */
   platform: z.string().optional(),
+  /**
+   * Set for a connection string: no host was read. Unless the quorum is `counted`, `failureTolerance` is at most 0, because
+   * no server tells the server list, or because the list has `group.N` lines.
+   */
+  portsOnly: z.object({ quorum: z.enum(['counted', 'no-list', 'groups']) }).optional(),
   /** Null: no leader, or several. */
   leader: z.string().nullable(),
   /**

@@ -29,6 +29,8 @@ import { dependentNotes, dependentToleranceWords } from './dependent-wording.js'
 import { earlyEditNotes } from './early-edit.js';
 import { commandBlocks } from './failure-text.js';
 import { conflictWords, failureToleranceWords } from './health-wording.js';
+import { loadLines } from './load-wording.js';
+import { conflictWordsIn, notReadWords, uncountedToleranceWords } from './ports-only-wording.js';
 import { heldLists, unstartableOnHosts } from '../../engine/observe/server-lists.js';
 import { listLines, markFiled } from './server-lists.js';
 import { closedPort, silenceWords, unmonitoredWords } from './silence.js';
@@ -36,7 +38,13 @@ import { halfGrownLines } from './standalone-wording.js';
 import { openRunWords } from './open-run.js';
 import { seesNoQuorum, unseenQuorumWords, votingMembersOf } from './lost-quorum.js';
 import type { MemberChecks, MemberFinding } from '../../engine/contract/member-checks.js';
-import { findingBlocks, weakMembers, weaknessNotes, unreadMembers } from './check-findings.js';
+import {
+  comparisonSentences,
+  findingBlocks,
+  weakMembers,
+  weaknessNotes,
+  unreadMembers,
+} from './check-findings.js';
 import type { ClusterStatus, MemberStatus } from './status-schema.js';
 import { isServerRunning } from '../../engine/contract/observation.js';
 import { verdictLine, mayServe, judgeStatus, knownWrites, isLeftToRun } from './verdict.js';
@@ -201,6 +209,7 @@ function memberStatus(
     ...(id !== null && observed?.running === false && !observed.hasData ? { empty: true } : {}),
     enabled: observed?.enabled ?? null,
     ...silenceOf(service, snapshot),
+    ...(service.load && { load: service.load }),
   };
 }
 
@@ -246,16 +255,36 @@ export function statusDocument(status: ClusterStatus, details = false): Document
         ...changeNotes(status),
       ]),
       table(
-        ['id', 'address', 'role', 'epoch', 'version', 'starts at boot', ...serviceNames(status.services)],
+        [
+          'id',
+          'address',
+          'role',
+          'epoch',
+          'version',
+          ...(status.portsOnly ? [] : ['starts at boot']),
+          ...serviceNames(status.services),
+        ],
         statusRows(status),
       ),
-      list([...halfGrownNotes(status), ...serviceNotes(status)]),
-      ...(status.checks === undefined ? [] : findingBlocks(withoutSilent(status, status.checks), details)),
+      list([
+        ...halfGrownNotes(status),
+        ...serviceNotes(status),
+        ...loadLines(status).map((line) => span('warn', line)),
+      ]),
+      ...checkBlocks(status, details),
       ...supportLine(status),
       ...releaseLine(status),
     ],
     sections: section('What to do', ...commandBlocks(status.next ?? [])),
   };
+}
+
+function checkBlocks(status: ClusterStatus, details: boolean): readonly Block[] {
+  const { checks, portsOnly } = status;
+  if (checks === undefined) return [];
+  return portsOnly === undefined
+    ? findingBlocks(withoutSilent(status, checks), details)
+    : [...findingBlocks(checks, details, comparisonSentences(checks)), list([notReadWords(status)])];
 }
 
 /** `serviceNotes` says why a host does not answer at all. */
@@ -285,7 +314,7 @@ function statusRows(status: ClusterStatus): readonly (readonly (string | number)
     member.mode ?? roleWithoutMode(member, status),
     member.epoch ?? '-',
     member.version ?? '-',
-    member.enabled === null ? '-' : member.enabled ? 'yes' : 'no',
+    ...(status.portsOnly ? [] : [member.enabled === null ? '-' : member.enabled ? 'yes' : 'no']),
     ...names.map((name) => states.get(member.address)?.[name] ?? '-'),
   ]);
 }
@@ -301,6 +330,7 @@ function healthNotes(status: ClusterStatus): readonly Span[] {
   const verdict = verdictLine(judgeStatus(status));
   const { tone, text } =
     dependentToleranceWords(status) ??
+    uncountedToleranceWords(status) ??
     failureToleranceWords(
       writes,
       failureTolerance,
@@ -320,8 +350,10 @@ function healthNotes(status: ClusterStatus): readonly Span[] {
 }
 
 /** The cluster file of a StatefulSet has no server list. `listLines` says which pod has which one. */
-function conflictLines({ conflicts, lists = [], platform = 'zookeeper' }: ClusterStatus): readonly string[] {
-  if (lists.length === 0 || !traitsOf(platform).capabilities.replicas) return conflicts.map(conflictWords);
+function conflictLines(status: ClusterStatus): readonly string[] {
+  const { conflicts, lists = [], platform = 'zookeeper' } = status;
+  if (lists.length === 0 || !traitsOf(platform).capabilities.replicas)
+    return conflicts.map((conflict) => conflictWordsIn(status, conflict));
   const others = conflicts.filter(({ kind }) => kind !== 'server-list').map(conflictWords);
   return others.length === conflicts.length ? others : [...others, 'The server lists do not fit the pods.'];
 }
@@ -376,8 +408,14 @@ function releaseLine({ members, checks, platform = 'zookeeper' }: ClusterStatus)
 }
 
 /** A run passes through this state. */
-function halfGrownNotes({ members, run, change, platform = 'zookeeper' }: ClusterStatus): readonly Span[] {
-  if (run !== null || change !== undefined) return [];
+function halfGrownNotes({
+  members,
+  run,
+  change,
+  portsOnly,
+  platform = 'zookeeper',
+}: ClusterStatus): readonly Span[] {
+  if (run !== null || change !== undefined || portsOnly !== undefined) return [];
   return halfGrownLines(platform, votingMembersOf({ members })).map((line) => span('warn', line));
 }
 
@@ -397,7 +435,10 @@ function serviceNotes(status: ClusterStatus): readonly Span[] {
       noAnswerCause === 'busy' ? [span('strong', `${address} is being changed: ${noAnswer ?? ''}`)] : [],
     ),
     ...unmonitoredWords(
-      status.members.map(({ monitored, ...member }) => ({ ...member, isMonitored: monitored !== false })),
+      (status.portsOnly ? [] : status.members).map(({ monitored, ...member }) => ({
+        ...member,
+        isMonitored: monitored !== false,
+      })),
     ).map((words) => span('warn', words)),
   ];
 }

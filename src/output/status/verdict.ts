@@ -7,6 +7,7 @@ import { formatList } from '../../model/wording.js';
 import { unreadMembers } from './check-findings.js';
 import { dependentReasons } from './dependent-wording.js';
 import type { HealthWords } from './health-wording.js';
+import { uncountedWords } from './ports-only-wording.js';
 import type { StatusVerdict, ClusterStatus, MemberStatus } from './status-schema.js';
 
 /** `reasons`: a clause each, the worst first. */
@@ -27,6 +28,7 @@ export function judgeStatus(status: ClusterStatus): JudgedStatus {
   if (doubts.length > 0) return { verdict: 'unknown', reasons: doubts };
   if (status.failureTolerance < 1) return { verdict: 'at-risk', reasons: ['the quorum can spare no member'] };
   const hasLimits =
+    status.portsOnly !== undefined ||
     status.services?.dependent?.findings.some(({ lasting }) => lasting) === true ||
     status.members.some(({ monitored }) => monitored === false) ||
     status.checks?.findings.some(({ effect }) => effect === 'unchecked') === true;
@@ -57,7 +59,10 @@ export function knownWrites({ writes, members }: ClusterStatus): ClusterStatus['
 function failuresIn(status: ClusterStatus): readonly string[] {
   const { conflicts, checks, services } = status;
   const findings = checks?.findings ?? [];
-  return failuresOf({ writes: knownWrites(status), conflicts, findings, dependent: services?.dependent });
+  const writes = knownWrites(status);
+  // Servers that nobody has named can still have a quorum.
+  if (writes === 'no' && uncountedWords(status) !== null) return ['none of these servers has a leader'];
+  return failuresOf({ writes, conflicts, findings, dependent: services?.dependent });
 }
 
 /** This advice turns into a defect without anybody's doing, or clients feel it when another member fails. */
@@ -104,7 +109,9 @@ function risksOf(status: ClusterStatus): readonly string[] {
 function doubtsOf(status: ClusterStatus): readonly string[] {
   if (status.checks === undefined) return ['the members were not checked'];
   const unread = unreadMembers(status.checks);
+  const uncounted = uncountedWords(status);
   return [
+    ...(uncounted === null ? [] : [uncounted]),
     ...absentMembers(status)
       .filter((member) => mayServe(member) && member.idle !== true)
       .map(({ address }) => `the client port of ${address} gives no answer`),
@@ -115,9 +122,13 @@ function doubtsOf(status: ClusterStatus): readonly string[] {
   ];
 }
 
-function absentMembers({ members, change }: ClusterStatus): readonly MemberStatus[] {
+/** Without a server list, each server of the connection string counts as a member. */
+function absentMembers({ members, change, portsOnly }: ClusterStatus): readonly MemberStatus[] {
   return members.filter(
-    ({ id, mode, address }) => id !== null && mode === null && change?.joining.includes(address) !== true,
+    ({ id, mode, address }) =>
+      (id !== null || portsOnly?.quorum === 'no-list') &&
+      mode === null &&
+      change?.joining.includes(address) !== true,
   );
 }
 

@@ -14,6 +14,7 @@ import { observeAgent } from '../../../../../src/clients/mesos-agent.js';
 import { masterAddress } from '../../../../../src/clients/mesos-election.js';
 import { queryMesosMaster } from '../../../../../src/clients/mesos.js';
 import { certifiedNames } from '../../../../../src/clients/tls.js';
+import { parseLoad, parseLoadFigures } from '../../../../../src/clients/zookeeper/load-figures.js';
 import { queryAdminServer } from '../../../../../src/clients/zookeeper/admin-server.js';
 import {
   createNode,
@@ -129,6 +130,12 @@ export const networkParsers: readonly Parser[] = [
       const answer = await sendFourLetterWord('a', 1, 'mntr', { timeoutMs: 600_000, keeps: isMonitorLine });
       return answer.kind === 'answered' && parseMonitorAnswer(answer.text);
     },
+  },
+  {
+    name: 'figures about load',
+    files: ['clients/zookeeper/load-figures'],
+    seeds: [linesOf('Latency min/avg/max: 0/5.0E-4/12', 'Received: 7', 'zk_watch_count\t1.2E7')],
+    parse: (text) => parseLoad(text, parseLoadFigures(text)),
   },
   {
     name: 'answer to cons',
