@@ -72,5 +72,5 @@ test('a server that gets TLS only from the plan is sent no handshake', async () 
   const { certificates } = await check('keyStore', [`good ${summary(90)}`], {
     observed: { settings: new Map() },
   });
-  expect(certificates).toMatchObject([{ inFile: { kind: 'known' }, served: { kind: 'unread' } }]);
+  expect(certificates).toMatchObject([{ inFile: { kind: 'known' }, served: { kind: 'off' } }]);
 });

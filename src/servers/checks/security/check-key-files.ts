@@ -207,7 +207,7 @@ function certificateFindings(member: CheckedMember, reading: CertificateReading)
   const { use, path, inFile, served } = reading;
   const ofFile = fileFindings(member, path, inFile);
   const whom = use === 'quorum' ? 'the other members' : 'clients';
-  if (ofFile.length > 0 || served.kind === 'unread' || served.secondsLeft >= warningSeconds) return ofFile;
+  if (ofFile.length > 0 || served.kind !== 'known' || served.secondsLeft >= warningSeconds) return ofFile;
   const seen = `the certificate that it presents to ${whom} ${endWords(served)}`;
   const isRenewed = awaitsRestart(reading);
   const purpose = isRenewed ? 'load the new certificate' : `renew the certificate in ${path}, then restart`;

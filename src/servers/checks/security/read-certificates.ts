@@ -21,8 +21,12 @@ export interface Certificate {
 export interface UnreadCertificate {
   readonly kind: 'unread';
   readonly reason: string;
-  /** The running server has no such port with TLS, so it presents none. */
-  readonly isOff?: true;
+}
+
+/** The running server has no such port with TLS, so it presents no certificate. */
+interface TlsOff {
+  readonly kind: 'off';
+  readonly reason: string;
 }
 
 export interface CertificateReading {
@@ -31,7 +35,7 @@ export interface CertificateReading {
   /** The key store of its next start. */
   readonly path: string;
   readonly inFile: Certificate | UnreadCertificate;
-  readonly served: Certificate | UnreadCertificate;
+  readonly served: Certificate | UnreadCertificate | TlsOff;
 }
 
 /** `observed` has its `zoo.cfg` without the lines that a plan will add. */
@@ -41,7 +45,7 @@ export const storePrefixes = { quorum: 'ssl.quorum.', client: 'ssl.' } as const;
 
 /** Whether the server is known to present another certificate than its next start would. */
 export function awaitsRestart({ inFile, served }: CertificateReading): boolean {
-  if (inFile.kind === 'unread' || served.kind === 'unread') return false;
+  if (inFile.kind === 'unread' || served.kind !== 'known') return false;
   return inFile.fingerprint !== served.fingerprint || inFile.endsAt !== served.endsAt;
 }
 
@@ -131,7 +135,7 @@ export function handshakeRequest(
 export function ownHandshake(
   member: TlsMember,
   use: CertificateReading['use'],
-): readonly string[] | UnreadCertificate {
+): readonly string[] | UnreadCertificate | TlsOff {
   const { settings, ports, address } = member;
   const port =
     use === 'quorum'
@@ -140,12 +144,11 @@ export function ownHandshake(
   const [bound] = listensAt(member, port);
   if (bound === undefined)
     return {
-      kind: 'unread',
+      kind: use === 'client' ? 'off' : 'unread',
       reason: `it does not listen on port ${port}`,
-      ...(use === 'client' && { isOff: true }),
     };
   if (use === 'quorum' && !acceptsQuorumTls(member))
-    return { kind: 'unread', reason: 'it runs without TLS between the servers', isOff: true };
+    return { kind: 'off', reason: 'it runs without TLS between the servers' };
   const host = ['0.0.0.0', '::'].includes(bound) ? address : bound;
   return handshakeRequest(member, use, { host, port, whose: 'own' });
 }

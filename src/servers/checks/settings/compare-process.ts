@@ -206,14 +206,13 @@ function beginsWithNextStart(
   { observed, startFacts }: ConfiguredMember,
   { use, served }: CertificateReading,
 ): boolean {
-  const isOff = served.kind === 'unread' && served.isOff === true;
-  return isOff && (startFacts.hasNewSettings || !tlsUses(observed).includes(use));
+  return served.kind === 'off' && (startFacts.hasNewSettings || !tlsUses(observed).includes(use));
 }
 
 function compareCertificate(reading: CertificateReading): Part {
   const { use, path, inFile, served } = reading;
   const name = `${use} certificate`;
-  if (served.kind === 'unread')
+  if (served.kind !== 'known')
     return { unread: [`the ${name} that it presents was not read: ${served.reason}`] };
   const running = certificateWords(served);
   const values = { [name]: running };
