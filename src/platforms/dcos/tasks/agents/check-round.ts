@@ -32,9 +32,9 @@ export async function checkRound(preflight: Preflight): Promise<CheckResult> {
     .filter((entry) => isRegistered(entry))
     .flatMap(({ address, attributes }) => (address === null ? [] : [{ address, attributes }]));
   const agents = new Set(select(active, cluster).map(({ address }) => address));
-  const [{ found, unread }, leftOut] = await Promise.all([
+  const [{ found, unread }, { leftOut, silent }] = await Promise.all([
     findEndingTasks(preflight, [...agents]),
-    agentsThatCannotReturn(preflight, [...agents]),
+    askAboutNextStart(preflight, [...agents]),
   ]);
   const consent = rolloutOf(cluster).external
     ? 'your own program restarts the agents, and its script does not ask'
@@ -47,22 +47,26 @@ export async function checkRound(preflight: Preflight): Promise<CheckResult> {
       found.length > 0 && `${endingNote(found)}; ${consent}`,
       leftOut.length > 0 &&
         `the run will leave out ${countWords(leftOut.length, 'agent')}, because Mesos would not return with its tasks: ${firstOf(leftOut, 3)}. See \`${cannotReturnPage}\``,
+      silent.length > 0 &&
+        `${countWords(silent.length, 'agent')} did not tell whether Mesos would return with its tasks after a restart: ${firstOf(silent, 3)}`,
       unread > 0 && `${countWords(unread, 'active agent')} did not list the tasks that a restart would end`,
     ]),
   );
 }
 
-/** Each with its obstacles. `checkHosts` reports an agent that does not answer. */
-async function agentsThatCannotReturn(
+/** `leftOut`: each agent that can't return, with its obstacles. `silent`: each one without an answer, with the reason. */
+async function askAboutNextStart(
   preflight: Preflight,
   agents: readonly Address[],
-): Promise<readonly string[]> {
+): Promise<Record<'leftOut' | 'silent', readonly string[]>> {
   const found = await mapConcurrent(agents, async (agent) => {
     const answer = await runHostScript(agentReach(preflight), agent, agentObstaclesScript, {
       timeoutMs: 90_000,
     });
-    const obstacles = answer.kind === 'answered' ? (answer.values.get('nextStart') ?? '') : '';
-    return obstacles === '' ? [] : [`on ${agent}, ${obstacles}`];
+    const obstacles = answer.kind === 'answered' ? answer.values.get('nextStart') : undefined;
+    const reason = answer.kind === 'answered' ? 'its answer is incomplete' : answer.reason;
+    if (obstacles === undefined) return { leftOut: [], silent: [`on ${agent}, ${reason}`] };
+    return { leftOut: obstacles === '' ? [] : [`on ${agent}, ${obstacles}`], silent: [] };
   });
-  return found.flat();
+  return { leftOut: found.flatMap(({ leftOut }) => leftOut), silent: found.flatMap(({ silent }) => silent) };
 }

@@ -4,6 +4,7 @@ import { testCluster, testTask } from '../../../../../test/support/dcos/task-con
 import { parseBody, type RequestJson } from '../../../../clients/http.js';
 import { sortedEnsemble } from '../../../../model/ensemble.js';
 import { localTransport } from '../../../../remote/local.js';
+import type { Transport } from '../../../../remote/transport.js';
 import { preflightOf } from '../../examine/check-subject.js';
 import { checkRound } from './check-round.js';
 
@@ -129,38 +130,49 @@ describe('tasks of a framework that does not checkpoint', () => {
   });
 
   test.each([
-    ['10.0.0.4', [expect.stringMatching(/10\.1\.0\.1: job\.1, job\.2, job\.3 of batch/)]],
+    ['10.0.0.4', true, [expect.stringMatching(/10\.1\.0\.1: job\.1, job\.2, job\.3 of batch/)]],
+    [
+      '10.0.0.4',
+      false,
+      [expect.stringContaining('job.1'), expect.stringMatching(/^1 agent .*10\.1\.0\.1.*no route/)],
+    ],
     // The list of masters stays, so no agent restarts.
-    ['10.0.0.3', []],
-  ])('are named by the preflight of a run that ends with the master %s', async (third, notes) => {
-    const executor = {
-      tasks: [task('job.1'), task('job.2', 'TASK_STAGING'), task('job.0', 'TASK_FINISHED')],
-      queued_tasks: [{ id: 'job.3' }],
-      completed_tasks: [],
-    };
-    // One document answers all three requests.
-    const document = {
-      id: 'a-S1',
-      frameworks: [{ name: 'batch', checkpoint: false, executors: [executor] }],
-      slaves: [{ id: 'a-S1', pid: 'slave(1)@10.1.0.1:5051', active: true }],
-    };
-    const ask: RequestJson = async (url, schema) =>
-      parseBody(
-        JSON.stringify(
-          url.endsWith('snapshot') ? { 'master/elected': 1, 'registrar/registry_size_bytes': 1 } : document,
-        ),
-        schema,
+    ['10.0.0.3', true, []],
+  ])(
+    'are named by the preflight of a run that ends with the master %s (the agent answers: %s)',
+    async (third, answers, notes) => {
+      const executor = {
+        tasks: [task('job.1'), task('job.2', 'TASK_STAGING'), task('job.0', 'TASK_FINISHED')],
+        queued_tasks: [{ id: 'job.3' }],
+        completed_tasks: [],
+      };
+      // One document answers all three requests.
+      const document = {
+        id: 'a-S1',
+        frameworks: [{ name: 'batch', checkpoint: false, executors: [executor] }],
+        slaves: [{ id: 'a-S1', pid: 'slave(1)@10.1.0.1:5051', active: true }],
+      };
+      const ask: RequestJson = async (url, schema) =>
+        parseBody(
+          JSON.stringify(
+            url.endsWith('snapshot') ? { 'master/elected': 1, 'registrar/registry_size_bytes': 1 } : document,
+          ),
+          schema,
+        );
+      const transport: Transport = answers
+        ? localTransport()
+        : { ...localTransport(), run: async () => ({ kind: 'unknown', reason: 'no route' }) };
+      const from = sortedEnsemble(testCluster.masters);
+      const ensemble = sortedEnsemble(['10.0.0.1', '10.0.0.2', third]);
+      const preflight = preflightOf(
+        { cluster: { ...testCluster, agents: { private: [], public: [] } }, transport },
+        { from, down: [], stages: [{ number: 1, from, ensemble, fresh: [third] }] },
+        testTask().context,
+        { clientThrough: () => ask, loginFailure: async () => null },
       );
-    const from = sortedEnsemble(testCluster.masters);
-    const ensemble = sortedEnsemble(['10.0.0.1', '10.0.0.2', third]);
-    const preflight = preflightOf(
-      { cluster: { ...testCluster, agents: { private: [], public: [] } }, transport: localTransport() },
-      { from, down: [], stages: [{ number: 1, from, ensemble, fresh: [third] }] },
-      testTask().context,
-      { clientThrough: () => ask, loginFailure: async () => null },
-    );
-    expect(await checkRound(preflight)).toMatchObject({ problems: [], notes });
-  });
+      expect(await checkRound(preflight)).toMatchObject({ problems: [], notes });
+    },
+  );
 });
 
 test.each([{}, { external: true }])(
