@@ -2,6 +2,8 @@
 
 import { dirname } from 'node:path/posix';
 import * as z from 'zod';
+import { canonicalHost } from '../../../clients/zookeeper/server-lines.js';
+import { parseServerValue } from '../../../clients/zookeeper/server-value.js';
 import type { PlannedSteps } from '../../../engine/contract/examination.js';
 import {
   ensembleHint,
@@ -79,7 +81,7 @@ export async function releaseProblems(
     const versions = own.map((install) => install.versions.to);
     return problemsOn(hosts, server, { host, command, present: first.versions.from, versions });
   });
-  return asOneHint([...new Set((await Promise.all(found)).flat())]);
+  return [...new Set((await Promise.all(found)).flat())];
 }
 
 const notLookedFor = ensembleHint(
@@ -88,15 +90,9 @@ const notLookedFor = ensembleHint(
   'make sure that each host can get each of them, or begin the command with `test -e PATH &&`',
 );
 
-/** One hint for all hosts with the same one. */
-function asOneHint(problems: readonly HostProblem[]): readonly HostProblem[] {
-  const alike = Map.groupBy(problems, (one) =>
-    one.kind === 'hint' && one !== notLookedFor ? one.seen : one,
-  );
-  return [...alike.values()].flatMap(([one, ...others]) => {
-    if (one === undefined || one.kind !== 'hint' || one === notLookedFor) return one ?? [];
-    return [{ ...one, opening: `On ${formatList([one, ...others].map(({ host }) => host))},` }];
-  });
+/** A note begins with the hosts that have the same hint. */
+function releaseHint(host: string, seen: string, remedy: string): HostProblem {
+  return hostHint(host, `may not be ready for the upgrade: ${seen}`, remedy);
 }
 
 async function problemsOn(
@@ -187,7 +183,7 @@ function missingReleases(releases: HostReleases): readonly HostProblem[] {
     .filter((place) => found(place)?.state === 'hidden');
   const forRollback = lacksIn(needed, [present]);
   const hint = (seen: readonly string[], remedy: string): readonly HostProblem[] =>
-    seen.length === 0 ? [] : [hostHint(host.address, seen.join('; '), remedy)];
+    seen.length === 0 ? [] : [releaseHint(host.address, seen.join('; '), remedy)];
   const lacks = lacksIn(needed, versions);
   const ofSource = lacks.some((lack) => lack.endsWith('.jar'))
     ? ' (from 3.5.5, only the archive `-bin` has jars)'
@@ -222,6 +218,14 @@ function leftData(
   ];
 }
 
+/** What the other members must agree with in the value of a server line: its addresses and its role. */
+function serverOn(value: string | undefined): string | undefined {
+  const server = parseServerValue(value?.trim() ?? '', '3.6');
+  if (server === null) return value;
+  const addresses = server.addresses.map((one) => ({ ...one, host: canonicalHost(one.host) }));
+  return JSON.stringify([addresses, server.role]);
+}
+
 /** A `zoo.cfg` that a further release has already stays in force. The run adds only its own lines. */
 function preparedFiles(
   { host }: HostReleases,
@@ -234,7 +238,8 @@ function preparedFiles(
     const differing = keys.filter((key) => present.get(key) !== settings.get(key));
     const isVital = (key: string): boolean =>
       /^data(?:Log)?Dir$/.test(key) ||
-      (/^(?:server\.\d+|dynamicConfigFile)$/.test(key) && present.has(key) !== settings.has(key));
+      (key === 'dynamicConfigFile' && present.has(key) !== settings.has(key)) ||
+      (/^server\.\d+$/.test(key) && serverOn(present.get(key)) !== serverOn(settings.get(key)));
     const seen = (shown: readonly string[]): string =>
       `${path} differs from the present file in ${formatList(shown)}`;
     const remedy = 'delete it, so that the run copies the present one';
@@ -242,7 +247,7 @@ function preparedFiles(
       return [hostProblem(host.address, seen(differing.filter(isVital)), `correct ${path}, or ${remedy}`)];
     return differing.length === 0
       ? []
-      : [hostHint(host.address, seen(differing), `unless you want that, ${remedy}`)];
+      : [releaseHint(host.address, seen(differing), `unless you want that, ${remedy}`)];
   });
 }
 
@@ -258,5 +263,5 @@ function leftConfiguration(releases: HostReleases, isNamed: boolean): readonly H
   if ((isNamed || host.commands.start.includes(folder)) && holder.need !== 'as-release') return [];
   const seen = `it reads ${host.configurationPath}, and after the command it can read another file, without the lines that the run adds`;
   const remedy = 'let its service name a zoo.cfg whose path has no version, and restart it';
-  return [(holder.need === 'perhaps' ? hostHint : hostProblem)(host.address, seen, remedy)];
+  return [(holder.need === 'perhaps' ? releaseHint : hostProblem)(host.address, seen, remedy)];
 }

@@ -40,7 +40,7 @@ copy_configuration_folder() {
   [ -z "$(find "$former_folder/" -name '*.jar' | head -n 1)" ] || return 0
   make_folder "$next_folder" "$(stat -c '%U:%G %a' "$former_folder")"
   for entry in "$former_folder"/* "$former_folder"/.[!.]*; do
-    case ${entry##*/} in "$name" | "$name".copied | "$name".undone | *.orig) continue ;; esac
+    case ${entry##*/} in "$name" | "$name".copied | "$name"*.undone | *.orig) continue ;; esac
     [ ! -e "$entry" ] || copy_entry "$entry" "$next_folder/${entry##*/}"
   done
   text=$(touch "$configuration.copied" 2>&1) || fail write "$text"
@@ -52,14 +52,27 @@ copy_configuration_folder() {
 # that file, a later upgrade would take it for one that the operator has prepared, and so lose each setting since today.
 set_copy_aside() {
   [ -e "$1.copied" ] && [ -e "$1" ] && [ -e "$configuration" ] && [ "$1" != "$(readlink -f "$configuration")" ] || return 0
-  text=$(mv -T "$1" "$1.undone" 2>&1 && rm "$1.copied" 2>&1) || say did "$1 was not set aside: $text"
+  text=$(mv -T "$1" "$(unused_name "$1" undone)" 2>&1 && rm "$1.copied" 2>&1) || say did "$1 was not set aside: $text"
 }
 
-# copy_entry FROM TO: what the release has under that name stays as TO.orig.
+is_taken() { [ -e "$1" ] || [ -L "$1" ]; }
+
+# unused_name FILE ENDING: prints the first of FILE.ENDING, FILE.2.ENDING, FILE.3.ENDING and so on that does not exist.
+unused_name() (
+  unused=$1.$2
+  unused_number=1
+  while is_taken "$unused"; do
+    unused_number=$((unused_number + 1))
+    unused=$1.$unused_number.$2
+  done
+  printf '%s' "$unused"
+)
+
+# copy_entry FROM TO: what the release has under that name stays as TO.orig, or as TO.2.orig.
 copy_entry() {
-  [ ! -e "$2" ] || [ -e "$2.orig" ] || text=$(mv -T "$2" "$2.orig" 2>&1) || fail write "$text"
+  ! is_taken "$2" || text=$(mv -T "$2" "$(unused_name "$2" orig)" 2>&1) || fail write "$text"
   text=$(rm -rf "$2.succession" 2>&1 && cp -a "$1" "$2.succession" 2>&1 && sync "$2.succession" 2>&1 &&
-    { [ -d "$2" ] || mv -T "$2.succession" "$2" 2>&1; } && rm -rf "$2.succession" 2>&1) || fail write "$text"
+    mv -T "$2.succession" "$2" 2>&1) || fail write "$text"
 }
 
 # Prints zoo.cfg with the recorded lines, or nothing if it has them. ZooKeeper takes the last line of a key.

@@ -109,6 +109,15 @@ test('a prepared zoo.cfg needs the server list, and its other differences are na
   expect(hints.map(({ seen }) => seen)).toEqual([expect.stringMatching(/3\.5\.10.* in tickTime$/)]);
 });
 
+test('a prepared zoo.cfg with another address of a member is refused, but not another spelling', async () => {
+  const { at, problems, zooCfg } = layout();
+  put(at('zk-3.5.10/conf/zoo.cfg'), zooCfg.replace('.2:2:3', '.2:2:3:participant'));
+  put(at('zk-3.6.4/conf/zoo.cfg'), zooCfg.replace('127.0.0.2', '127.0.0.9'));
+  const { faults, hints } = await problems();
+  expect(faults.map(({ seen }) => seen)).toEqual([expect.stringMatching(/3\.6\.4.* in server\.2$/)]);
+  expect(hints.map(({ seen }) => seen)).toEqual([expect.stringMatching(/3\.5\.10.* in server\.2$/)]);
+});
+
 test('data in the folder of the release are found, and the printed links help', async () => {
   const { at, problems } = layout({ dataDirectory: '{directory}/zk/data' });
   for (const host of [address, other, observer]) renameSync(at('data', host), at('zk/data', host));
@@ -144,6 +153,24 @@ test('a release without a zoo.cfg gets the files of the former one, also if the 
   expect(read('zk-3.6.4/conf/zoo.cfg')).toMatch(/mystery = 2[^]*admin\.enableServer=false/);
   expect(existsSync(at('data/succession.lines'))).toBe(false);
   expect(existsSync(at('zk-3.6.4/conf/log4j.properties.orig'))).toBe(false);
+});
+
+test('a file of the release is kept also if its name with .orig is taken', async () => {
+  const { at, read, upgrade } = layout();
+  put(at('zk/conf/java.env'), 'ours');
+  put(at('zk-3.5.10/conf/java.env'), 'edited');
+  put(at('zk-3.5.10/conf/java.env.orig'), 'shipped');
+  put(at('zk-3.5.10/conf/zoo.cfg.undone'), 'earlier');
+  expect(await upgrade(1, '3.4.14', '3.5.10')).toMatchObject({ kind: 'done' });
+  await upgrade(2, '3.5.10', '3.4.14', { change: { kind: 'restore', savedBy: 'run/1' } });
+  const names = ['java.env', 'java.env.orig', 'java.env.2.orig', 'zoo.cfg.undone'];
+  expect(names.map((name) => read(`zk-3.5.10/conf/${name}`))).toEqual([
+    'ours',
+    'shipped',
+    'edited',
+    'earlier',
+  ]);
+  expect(read('zk-3.5.10/conf/zoo.cfg.2.undone')).toContain('mystery');
 });
 
 test('a prepared zoo.cfg gets the lines of this stage and of earlier ones, and keeps its own', async () => {
