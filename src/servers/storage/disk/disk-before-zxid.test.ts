@@ -3,25 +3,13 @@ import { expect, test } from 'vitest';
 import { memoryDisk } from '../../../../test/support/zookeeper/memory-disks.js';
 import { served } from '../../../../test/support/zookeeper/recorded-histories.js';
 import type { DiskFiles } from './disk-files.js';
-import { readDisk, scanFiles } from './read-disk.js';
+import { readDisk } from './read-disk.js';
 import { diskBefore } from './disk-before-zxid.js';
 
 const cut = 0x2_0000_0003n;
 
-/** Like Java on a host, it scans each file to its real end. */
-function withJava(disk: DiskFiles): DiskFiles {
-  const scanInPlace: DiskFiles['scanInPlace'] = async (wanted) => {
-    const whole = wanted.flatMap(({ name }) => disk.listing.files.filter((file) => file.name === name));
-    return [...(await scanFiles(disk, whole, { transfer: 'as-needed' })).values()];
-  };
-  return { ...disk, scanInPlace };
-}
-
-test.each([
-  ['this machine', (disk: DiskFiles) => disk],
-  ['its host', withJava],
-])('a disk that is scanned on %s ends just before the cut', async (_, scanned) => {
-  const disk = await diskBefore(scanned(memoryDisk('zk1', served)), cut);
+test('a disk ends just before the cut', async () => {
+  const disk = await diskBefore(memoryDisk('zk1', served), cut);
   expect(await readDisk(disk, { transfer: 'as-needed' })).toMatchObject({
     damage: null,
     disk: { last: { zxid: '0x200000002' } },

@@ -27,16 +27,5 @@ export async function diskBefore<Files extends DiskFiles>(
   const open: DiskFiles['open'] = (file, range) =>
     disk.open(file, file.name === shortened.name ? rangeWithin(range, shortened.size) : range);
   const files = listing.files.map((file) => (file === first.file ? shortened : file));
-  const { scanInPlace: scanWhole } = disk;
-  // Java would scan the shortened log to its real end, so that one is read here.
-  const scanInPlace: DiskFiles['scanInPlace'] =
-    scanWhole &&
-    (async (wanted, onBytes) => {
-      const whole = wanted.filter((file) => file !== shortened);
-      const scans = whole.length === 0 ? [] : await scanWhole(whole, onBytes);
-      return wanted.map(
-        (file) => scans[whole.indexOf(file)] ?? { kind: 'unreadable', reason: 'it is shortened' },
-      );
-    });
-  return { ...disk, listing: { ...listing, files }, open, scanInPlace };
+  return { ...disk, listing: { ...listing, files }, open };
 }

@@ -136,7 +136,10 @@ export interface DiskFiles {
   readonly listing: DiskListing;
   /** The bytes from `from` to `to`. Without the zeros at the end of a log. Can throw {@link UnreadableFileError}. */
   readonly open: (file: DiskFile, range: ByteRange) => AsyncIterable<Buffer>;
-  /** Scans the files where they are, so that their content does not travel. A file is `unreadable` if that has failed. */
+  /**
+   * Scans the files where they are, so that their content does not travel. A file is `unreadable` if that has failed.
+   * A log with a smaller `size` than in the listing ends there.
+   */
   readonly scanInPlace:
     ((files: readonly DiskFile[], onBytes: (bytes: number) => void) => Promise<readonly FileScan[]>) | null;
 }

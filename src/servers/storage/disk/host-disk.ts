@@ -129,6 +129,10 @@ export async function hostDisk(
     script: (...parts) => owner.script(atLowPriority(sizeOf(files)), asServer ? [] : 'pid=', parts),
   });
   const pathForJava = asServer && answer.hasMoved !== true ? pathIn(owner.paths) : pathOf;
+  const listedSizes = new Map(used.map(({ name, size }) => [name, size]));
+  // A log that is not shortened can have grown since the listing.
+  const endOf = ({ name, size }: DiskFile): number =>
+    size < (listedSizes.get(name) ?? 0) ? size : Number.MAX_SAFE_INTEGER;
   return {
     kind: 'listed',
     name: owner.address,
@@ -160,7 +164,7 @@ export async function hostDisk(
       scanWithJava(
         hosts,
         shellFor(files),
-        files.map((file) => ({ kind: file.kind, path: pathForJava(file) })),
+        files.map((file) => ({ kind: file.kind, path: pathForJava(file), end: endOf(file) })),
         { onBytes, timeoutMs: scanLimitMs(sizeOf(files)) },
       ),
   };

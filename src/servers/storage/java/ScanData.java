@@ -7,9 +7,10 @@
 // The standard input has requests, with one field on each line. Each gets one line `result=KIND TEXT`.
 //
 //   snapshot, PATH    good LAST_BYTES_IN_HEX | bad incomplete | bad corrupt | unknown REASON
-//   log, PATH         good HAS_HEADER CONTENT_END CLAIMED_BYTES RUN... | unknown REASON
+//   log END, PATH     good HAS_HEADER CONTENT_END CLAIMED_BYTES RUN... | unknown REASON
 //
-// A RUN has the fields of `RecordRun`, with commas between them. Lines `read=BYTES` report the progress.
+// A log counts as if it ended at the byte END. A RUN has the fields of `RecordRun`, with commas between them.
+// Lines `read=BYTES` report the progress.
 //
 // It compiles for Java 7. After a change, run `npm run java`.
 
@@ -29,7 +30,7 @@ public class ScanData {
     for (String request; (request = in.readLine()) != null; ) {
       String path = in.readLine(), result;
       try (FileInputStream file = new FileInputStream(path)) {
-        result = request.equals("log") ? scanLog(file.getChannel()) : scanSnapshot(path, file);
+        result = request.startsWith("log ") ? scanLog(file.getChannel(), Long.parseLong(request.substring(4))) : scanSnapshot(path, file);
       } catch (IOException error) {
         // A purge can delete a file at any moment.
         result = "unknown " + error.getMessage();
@@ -116,7 +117,7 @@ public class ScanData {
   static FileChannel log;
   static final ByteBuffer window = ByteBuffer.allocate(1 << 20);
   static final byte[] ZEROS = new byte[window.capacity()];
-  static long windowStart;
+  static long windowStart, logEnd;
 
   /** The index of the byte `place` in the window, which then has `count` bytes from there on. -1: the log ends before. */
   static int hold(long place, int count) throws IOException {
@@ -124,6 +125,7 @@ public class ScanData {
       forget();
       windowStart = place;
       while (window.hasRemaining() && log.read(window, place + window.position()) >= 0) continue;
+      ((java.nio.Buffer) window).position((int) Math.max(0, Math.min(window.position(), logEnd - place)));
     }
     return place + count > windowStart + window.position() ? -1 : (int) (place - windowStart);
   }
@@ -143,8 +145,9 @@ public class ScanData {
     return at < 0 ? 0 : window.getLong(at);
   }
 
-  static String scanLog(FileChannel channel) throws IOException {
+  static String scanLog(FileChannel channel, long endPlace) throws IOException {
     log = channel;
+    logEnd = endPlace;
     forget();
     boolean hasHeader = hold(0, LOG_HEADER_BYTES) >= 0 && intAt(0) == 0x5a4b4c47;
     List<Object[]> runs = new ArrayList<>();

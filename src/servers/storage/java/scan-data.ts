@@ -7,14 +7,14 @@ import type { CheckedMember } from '../../member/read-server.js';
 import { type FileResult, runJava } from './run-java.js';
 import { scanDataClass } from './scan-data-class.js';
 
-/** One scan for each file. If Java can't run, each is `unreadable`. Read-only; never throws. */
+/** One scan for each file, of a log up to its `end`. If Java can't run, each is `unreadable`. Read-only; never throws. */
 export async function scanWithJava(
   hosts: HostClient,
   shell: CheckedMember['shell'],
-  files: readonly { readonly kind: DiskFile['kind']; readonly path: string }[],
+  files: readonly { readonly kind: DiskFile['kind']; readonly path: string; readonly end: number }[],
   { onBytes, timeoutMs }: { readonly onBytes: (bytes: number) => void; readonly timeoutMs: number },
 ): Promise<readonly FileScan[]> {
-  const requests = files.map(({ kind, path }) => [kind, path]);
+  const requests = files.map(({ kind, path, end }) => [kind === 'log' ? `log ${end}` : kind, path]);
   const onLine = (line: string): void => onBytes(Number(/^read=(\d+)$/.exec(line)?.[1] ?? 0));
   const answer = await runJava(hosts, shell, ['ScanData', scanDataClass], requests, { timeoutMs, onLine });
   if (answer.kind === 'known') return answer.results.map(scanIn);

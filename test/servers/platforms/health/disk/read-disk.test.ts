@@ -10,6 +10,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { completeSnapshot, logFile, logRecord } from '../../../../support/zookeeper/data-files.js';
 import { stoppedDisk } from '../../../../support/zookeeper/folder-host.js';
 import { type DiskFiles, UnreadableFileError } from '../../../../../src/servers/storage/disk/disk-files.js';
+import { diskBefore } from '../../../../../src/servers/storage/disk/disk-before-zxid.js';
 import { openLocalBackup } from '../../../../../src/servers/backup/open/local-backup.js';
 import { lastLogged } from '../../../../../src/servers/storage/disk/last-transaction.js';
 import { readDisk } from '../../../../../src/servers/storage/disk/read-disk.js';
@@ -232,6 +233,17 @@ test.each(cases)('%s', async (_, files, expected, needed) => {
   ]);
   const parts = needed.split(' ').flatMap((name) => (name === '' ? [] : [{ file: { name } }]));
   for (const reading of readings) expect(reading).toMatchObject({ kind: 'read', ...expected, needed: parts });
+});
+
+test.for([1n, 2n, 11n, 12n, 29n])('Java scans a log only up to the cut after %s records', async (kept) => {
+  const records = Array.from({ length: 30 }, (_, index) =>
+    logRecord(first + BigInt(index), Buffer.alloc(index === 0 ? 4 : 100_000 + index, 1)),
+  );
+  const data = folderWith({ 'snapshot.0': snapshot, 'log.100000001': logFile(...records) });
+  const disk = await diskBefore(await stoppedDisk(data, data), first + kept);
+  const onHost = await readDisk(disk, { transfer: 'never' });
+  expect(onHost).toMatchObject({ damage: null, ...whole(`0x${(first + kept - 1n).toString(16)}`) });
+  expect(onHost).toEqual(await readDisk({ ...disk, scanInPlace: null }, { transfer: 'as-needed' }));
 });
 
 test('a link to a log is followed, and one without a target is a question about a mount', async () => {
