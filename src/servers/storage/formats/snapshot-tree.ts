@@ -23,6 +23,8 @@ export interface StoredZnode {
   readonly isNull: boolean;
   readonly aclKey: bigint;
   readonly stat: ZnodeStat;
+  /** The same without zxids and times, which take most of the time to read. */
+  readonly shortStat: Pick<ZnodeStat, 'version' | 'cversion' | 'ephemeralOwner'>;
 }
 
 export interface SnapshotVisitor {
@@ -124,6 +126,16 @@ class HeldZnode implements StoredZnode {
 
   get aclKey(): bigint {
     return this.#view.getBigInt64(this.#keyAt);
+  }
+
+  get shortStat(): StoredZnode['shortStat'] {
+    const view = this.#view;
+    const at = this.#keyAt + 8;
+    return {
+      version: view.getInt32(at + 32),
+      cversion: view.getInt32(at + 36),
+      ephemeralOwner: view.getBigInt64(at + 44),
+    };
   }
 
   get stat(): ZnodeStat {

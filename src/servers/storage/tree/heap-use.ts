@@ -20,9 +20,9 @@ const bytesPerZnode = 280;
 const bytesPerParent = 110;
 export const smallRegionBytes = 1024 ** 2;
 
-/** Without its value. */
-export function znodeHeapBytes(path: string): number {
-  return bytesPerZnode + 2 * path.length - path.lastIndexOf('/');
+/** Without its value. `slash`: the place of the last one. */
+export function znodeHeapBytes(path: string, slash: number = path.lastIndexOf('/')): number {
+  return bytesPerZnode + 2 * path.length - slash;
 }
 
 /** No object lies in two regions, unless it is larger than half of one. It then shares its regions with no other. */

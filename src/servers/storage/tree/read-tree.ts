@@ -174,6 +174,6 @@ export function visitEmptyTree({ znode }: SnapshotVisitor): Promise<SnapshotPart
   const zxids = { czxid: 0n, mzxid: 0n, pzxid: 0n, ctime: 0n, mtime: 0n };
   const stat = { ...zxids, version: 0, cversion: 0, aversion: 0, ephemeralOwner: 0n };
   for (const path of ['', '/zookeeper', '/zookeeper/quota'])
-    znode({ path, data: Buffer.alloc(0), isNull: false, aclKey: -1n, stat });
+    znode({ path, data: Buffer.alloc(0), isNull: false, aclKey: -1n, stat, shortStat: stat });
   return Promise.resolve({ hasDigest: false, hasLastZxid: false });
 }

@@ -84,7 +84,10 @@ export async function readZnodes<Value>(
 
 /** Whether `path` is `top`, or below it. The root is the empty path. */
 export function isInSubtree(path: string, top: string): boolean {
-  return path.startsWith(top) && (path.length === top.length || path[top.length] === '/');
+  // For a text that is no literal, `startsWith` takes several times as long.
+  return path.length === top.length
+    ? path === top
+    : path[top.length] === '/' && path.slice(0, top.length) === top;
 }
 
 /** The znode `top`, all below it, and its ancestors, each with a copy of its value. Never throws because of a host or a file. */
@@ -163,6 +166,11 @@ class ZnodeReplay<Value> {
       else siblings.push(logged);
     }
     const acls = new Map<bigint, readonly AclEntry[]>([[-1n, openAcl]]);
+    // Most znodes have the list of the one before, and a map is slow with such keys.
+    let last: { readonly key: bigint; readonly acl: readonly AclEntry[] | undefined } = {
+      key: -1n,
+      acl: openAcl,
+    };
     return {
       acl: (key, bytes) => acls.set(key, this.#aclOf(bytes)),
       znode: (stored) => {
@@ -170,11 +178,13 @@ class ZnodeReplay<Value> {
         if (!wants(path)) return;
         const logged = this.#logged.get(path);
         if (logged !== undefined && logged.kind !== 'changed') return;
-        const { version, cversion: counter, ephemeralOwner } = stored.stat;
+        const { version, cversion: counter, ephemeralOwner } = stored.shortStat;
         const life = lifeOf(ephemeralOwner);
         if (this.#hasEnded(path, life, ephemeralOwner)) return;
         observer?.stored(stored);
-        const acl = logged?.fields.acl ?? acls.get(stored.aclKey);
+        const key = stored.aclKey;
+        if (key !== last.key) last = { key, acl: acls.get(key) };
+        const acl = logged?.fields.acl ?? last.acl;
         if (acl === undefined) throw new FormatError(`the snapshot lacks the access list of ${path}`);
         const znode = { path, value: keep(stored.isNull ? null : stored.data), acl, life, version, counter };
         visit(logged === undefined ? znode : { ...znode, ...logged.fields }, ephemeralOwner);

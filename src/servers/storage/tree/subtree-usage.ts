@@ -51,11 +51,13 @@ export class UsageCount {
     const open = this.#open;
     while (open.length > 1 && !isInSubtree(path, open.at(-1)?.path ?? '')) this.#close();
     const parent = open.at(-1);
-    if (parent !== undefined) {
+    const slash = path.lastIndexOf('/');
+    // Damaged files can lack its parent.
+    if (slash === parent?.path.length) {
       parent.children += 1;
-      parent.listBytes += 4 + Buffer.byteLength(path) - this.#lengthOf(parent) - 1;
+      parent.listBytes += 4 + utf8BytesFrom(path, slash + 1);
     }
-    const heapBytes = znodeHeapBytes(path) + bytes;
+    const heapBytes = znodeHeapBytes(path, slash) + bytes;
     this.#heapBytes += heapBytes;
     const ephemerals = Number(isEphemeral);
     open.push({
@@ -80,14 +82,6 @@ export class UsageCount {
     return { top, largestValues: this.#values.sorted(), longLists: this.#lists.sorted() };
   }
 
-  #measured = { path: '', bytes: 0 };
-
-  /** Most znodes have the parent of the one before. */
-  #lengthOf({ path }: Usage): number {
-    if (path !== this.#measured.path) this.#measured = { path, bytes: Buffer.byteLength(path) };
-    return this.#measured.bytes;
-  }
-
   #close(): void {
     const done = this.#open.pop();
     if (done === undefined) return;
@@ -106,6 +100,12 @@ export class UsageCount {
     prune(done, least);
     if (parent.largest.push(done) > 2 * kept.ofTop) cut(parent.largest, kept.ofTop);
   }
+}
+
+function utf8BytesFrom(text: string, from: number): number {
+  for (let at = from; at < text.length; at += 1)
+    if ((text.codePointAt(at) ?? 0) > 127) return Buffer.byteLength(text.slice(from));
+  return text.length - from;
 }
 
 const byName = (a: { readonly path: string }, b: { readonly path: string }): number =>
