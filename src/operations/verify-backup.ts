@@ -111,5 +111,5 @@ async function znodeFacts(
   const fall = history.fallTo(znodes);
   if (fall === null) return { znodes, fall, warnings: [] };
   const source = `--from-${files.form} ${path === null ? 'FILE' : shellWord(path)}`;
-  return { znodes, fall, wayBack: wayBackFrom(fall, source), warnings: [fallWarning(fall)] };
+  return { znodes, fall, wayBack: wayBackFrom(fall, source), warnings: [fallWarning(fall, source)] };
 }

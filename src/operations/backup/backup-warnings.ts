@@ -37,7 +37,7 @@ export function backupWarnings(
     count.kind === 'unknown' && uncountedWarning(count.reason),
     count.kind === 'counted' &&
       count.fall !== null &&
-      `${fallWarning(count.fall)} To see the way back: ${wayBackFrom(count.fall, source)}`,
+      `${fallWarning(count.fall, source)} To see the way back: ${wayBackFrom(count.fall, source)}`,
   ]);
 }
 
@@ -45,8 +45,9 @@ export function uncountedWarning(reason: string): string {
   return `The znodes of the archive were not counted, so a fall of their number would not be seen: ${reason}.`;
 }
 
-export function fallWarning(fall: ZnodeFall): string {
-  return `In this archive, ${formatZnodeDrop(fall)}. If that was a mistake, keep your older archives.`;
+/** `source`: the options that name the archive. */
+export function fallWarning(fall: ZnodeFall, source: string): string {
+  return `In this archive, ${formatZnodeDrop(fall)}. If that was a mistake, keep your older archives. \`succession history ${source} --since ${fall.before}\` shows who deleted what.`;
 }
 
 /** `source`: the options with which `recover` reads the archive. */

@@ -39,7 +39,7 @@ export function heapFindings({
   const seen = `its data take about ${bytesWords(usedBytes)}${heapBytes < runningBytes ? `, and its next start gets ${heap}` : ` of ${heap}`}`;
   const remedy = restartRemedy(
     address,
-    `raise its option -Xmx to ${bytesWords(4 * usedBytes)} or more, then restart it`,
+    `see what fills the heap with \`succession tree\`. Or raise its option -Xmx to ${bytesWords(4 * usedBytes)} or more, then restart it`,
   );
   return [memberFinding('small-heap', address, seen, remedy)];
 }
