@@ -11,3 +11,4 @@ javaOptions: '' # -Dsun.net.inetaddr.ttl=1 shortens the cache of addresses
 settings: '' # further lines of zoo.cfg
 exporter: false # a first container without a shell
 persistence: true # false: the data are on an emptyDir
+dynamicList: false # true: the scripts of dynamic-list/ change the server list by reconfig

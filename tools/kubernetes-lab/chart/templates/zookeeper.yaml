@@ -40,11 +40,19 @@ spec:
           env:
             - {name: WHITELIST, value: {{ printf "%s\n%s" .Values.whitelist .Values.settings | trim | quote }}} # the image copies it into zoo.cfg
             - {name: JDK_JAVA_OPTIONS, value: {{ quote .Values.javaOptions }}}
+          {{- if .Values.dynamicList }}
+            - {name: DOMAIN, value: {{ $name }}-headless.{{ .Release.Namespace }}.svc.cluster.local}
+          command: [bash, /scripts/start.sh]
+          readinessProbe: {exec: {command: [bash, /scripts/ready.sh]}, initialDelaySeconds: 8, periodSeconds: 5, timeoutSeconds: 60}
+          lifecycle: {preStop: {exec: {command: [timeout, '10', bash, /scripts/stop.sh]}}}
+          volumeMounts: [{name: data, mountPath: /data}, {name: tmp, mountPath: /tmp}, {name: scripts, mountPath: /scripts}]
+          {{- else }}
             - name: SERVERS
               value: "{{ range until (int (or .Values.listed .Values.replicas)) }}{{ $name }}-{{ . }}.{{ $name }}-headless.{{ $.Release.Namespace }}.svc.cluster.local {{ end }}"
           readinessProbe: {exec: {command: [sh, -c, {{ quote .Values.readiness }}]}, {{ with .Values.readinessDelay }}initialDelaySeconds: {{ . }}, {{ end }}periodSeconds: 5, timeoutSeconds: 5}
           volumeMounts: [{name: data, mountPath: /data}, {name: tmp, mountPath: /tmp}]
-      volumes: [{name: tmp, emptyDir: {}}{{ if not .Values.persistence }}, {name: data, emptyDir: {}}{{ end }}]
+          {{- end }}
+      volumes: [{name: tmp, emptyDir: {}}{{ if not .Values.persistence }}, {name: data, emptyDir: {}}{{ end }}{{ if .Values.dynamicList }}, {name: scripts, configMap: {name: {{ $name }}-scripts}}{{ end }}]
   {{- if .Values.persistence }}
   volumeClaimTemplates:
     - metadata: {name: data}
