@@ -60,7 +60,8 @@ export function withFreeIds(request: PlanRequest): Change {
 
 /** Why a requested reconfiguration is impossible. Empty when it is possible or was not requested. */
 export function reconfigureObstacles(request: PlanRequest, goal: Goal): readonly Finding[] {
-  if (request.reconfigure !== true) return [];
+  // `resizeObstacles` refuses a change of the size.
+  if (request.reconfigure !== true || request.change.kind === 'replicas') return [];
   const { current, observers = [] } = request;
   if (sameEnsemble(current, goal.target) && sameEnsemble(observers, goal.observers)) return [];
   return [...obstaclesTo(request, goal)].map((reason) => ({
@@ -68,10 +69,16 @@ export function reconfigureObstacles(request: PlanRequest, goal: Goal): readonly
     severity: 'error',
     subject: 'the change',
     message: `Reconfiguration is not possible for this change: ${reason}.`,
-    remedy: traitsOf(request.platform).capabilities.editableServerList
-      ? 'Use restarts (reconfigEnabled=false, without --reconfig), or a target that keeps every id and names none for new members (idPolicy: explicit).'
-      : 'Omit --reconfig.',
+    remedy: wayWithoutReconfiguration(request),
   }));
+}
+
+/** The servers of a cluster file report `reconfigEnabled=true` themselves, so nobody has typed `--reconfig`. */
+function wayWithoutReconfiguration({ platform, cluster }: PlanRequest): string {
+  const isTyped = cluster === null;
+  if (traitsOf(platform).capabilities.editableServerList)
+    return `Use restarts (reconfigEnabled=false${isTyped ? ', without --reconfig' : ''}), or a target that keeps every id and names none for new members (idPolicy: explicit).`;
+  return isTyped ? 'Omit --reconfig.' : 'Plan for servers that run with reconfigEnabled=false.';
 }
 
 function* obstaclesTo(

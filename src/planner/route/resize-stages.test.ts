@@ -125,6 +125,13 @@ test.each([
   expect('plan' in result ? result.plan : result).toMatchObject({ findings: [{ rule, severity: 'error' }] });
 });
 
+test('the refusal of a dynamic list names no option that was not typed', () => {
+  const result = makePlan(resize(3, 1, { reconfigure: true }));
+  const { findings } = 'plan' in result ? result.plan : result;
+  const errors = findings.filter(({ severity }) => severity === 'error');
+  expect(JSON.stringify(errors).match(/--[a-z]+/g)).toEqual(['--replicas']);
+});
+
 // Each digit is the length of the list of one pod.
 test.each([
   [3, 5, '3535', 'update zk-2,update zk-0,install zk-4'],

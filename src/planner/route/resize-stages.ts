@@ -47,7 +47,10 @@ export function resizeObstacles(request: PlanRequest): readonly Finding[] {
       `ZooKeeper ${zookeeper} can elect a leader that can't commit while the list changes (ZOOKEEPER-3829).`,
   ]);
   if (change.kind !== 'replicas' || reason === undefined) return leaderObstacles(request);
-  const remedy = 'Change that in the chart, and roll it out with --restart. Then plan again.';
+  const remedy =
+    reconfigure === true
+      ? 'If the scripts of the pods change the list, change `replicas` by one at a time, and check `succession status` after each. Otherwise turn that setting off in the chart.'
+      : 'Change that in the chart, and roll it out with `succession apply --restart`. Then plan again.';
   return [{ rule: 'replicas', severity: 'error', subject: '--replicas', message: reason, remedy }];
 }
 
