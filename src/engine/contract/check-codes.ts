@@ -30,6 +30,7 @@ export const effectOfCode = {
   'newer-data': 'other-data',
   'former-data': 'other-data',
   'data-differ': 'other-data',
+  'own-ensemble': 'other-data',
   'data-unwritable': 'no-election',
   'disk-full': 'no-election',
   'peer-unreachable': 'no-election',
@@ -37,6 +38,10 @@ export const effectOfCode = {
   'no-rejoin': 'no-vote',
   'no-handshake': 'no-vote',
   'old-address': 'no-vote',
+  'not-in-list': 'no-vote',
+  'stays-observer': 'no-vote',
+  'entry-without-pod': 'no-vote',
+  'stale-list': 'no-start',
   'options-fail': 'no-start',
   'program-missing': 'no-start',
   'files-differ': 'no-start',
@@ -88,6 +93,15 @@ export const effectOfCode = {
 } as const satisfies Readonly<Record<string, CheckEffect>>;
 
 export type CheckCode = keyof typeof effectOfCode;
+
+/** The faults of a dynamic server list on Kubernetes. */
+export const listCodes: readonly CheckCode[] = [
+  'own-ensemble',
+  'not-in-list',
+  'stays-observer',
+  'entry-without-pod',
+  'stale-list',
+];
 
 export function isCheckCode(code: string): code is CheckCode {
   return Object.hasOwn(effectOfCode, code);

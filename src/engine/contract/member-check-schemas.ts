@@ -18,6 +18,11 @@ export const memberFindingSchema = z.object({
   commands: z.array(offeredCommandSchema).readonly().optional(),
   /** What `commands` do: `rebuild` erases the disk of `host`, and copies the data of the others. */
   repair: z.enum(['rebuild', 'other']).optional(),
+  /** Lines for a shell that do what `purpose` says. `status` prints them before all other advice. */
+  byHand: z
+    .object({ purpose: z.string(), lines: z.array(z.string()).readonly() })
+    .readonly()
+    .optional(),
   /** The process is suspended, so the server serves nobody. */
   suspended: z.literal(true).optional(),
   /** For a cause: only a person can remove it, so a run does not wait for its end. */

@@ -3,7 +3,7 @@
 import type * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
 import { formatList } from '../../model/wording.js';
-import { checkEffects, type CheckCode, effectOfCode } from './check-codes.js';
+import { checkEffects, type CheckCode, effectOfCode, listCodes } from './check-codes.js';
 import type {
   memberChecksSchema,
   memberFindingSchema,
@@ -85,6 +85,10 @@ export function weakensMember({ effect }: MemberFinding): boolean {
 /** Whether the disk of the finding's host has acknowledged writes that the ensemble does not serve. */
 export function hasOtherHistory({ code, effect, host }: MemberFinding): boolean {
   return (code === 'newer-data' || code === 'former-data') && effect !== 'unchecked' && host !== null;
+}
+
+export function isListFault({ code }: MemberFinding): boolean {
+  return listCodes.includes(code);
 }
 
 /** Whether the server's own log says that it refuses the leader, because it has accepted a later epoch (`Learner`). */

@@ -14,6 +14,10 @@ import type { FailureEntry } from '../contract/failure.js';
 
 const rebuild = 'Run `succession apply --rebuild HOST`. The member gets the data of the others.';
 
+const listEvidence = '`/zookeeper/config`, the dynamic file of each pod, and `replicas`.';
+const listRemedy =
+  'Run the commands that `succession status` prints, and repeat that until it is healthy. Their `reconfig` needs `skipACL=yes`.';
+
 const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   'newer-data': {
     meaning:
@@ -450,6 +454,51 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
       'If a run of `--replicas` is open, resume it or roll it back.',
       'If no pod has restarted since the size was changed by hand, undo that change in the chart, and use `--replicas`.',
       'Otherwise read `succession help kubernetes without-the-run` before you delete a pod.',
+    ],
+  },
+  'not-in-list': {
+    meaning:
+      'On Kubernetes: the dynamic server list lacks this pod. It has no vote, and each start ends with "My id … not in the peer list".',
+    cause:
+      "A probe has removed it, and was cut off before it added it again, as Pravega's can be. Or the pod has returned with its claim from a smaller ensemble.",
+    evidence: listEvidence,
+    remedy: [
+      listRemedy,
+      'They add the pod, and give it the list and the data of the leader. It keeps its files as `version-2.TIME`.',
+    ],
+  },
+  'stays-observer': {
+    meaning: 'On Kubernetes: the dynamic server list has this pod as an observer, so it has no vote.',
+    cause: 'Its start script has added it as an observer, and nothing has promoted it yet.',
+    evidence: listEvidence,
+    remedy: [listRemedy],
+  },
+  'entry-without-pod': {
+    meaning:
+      'On Kubernetes: the dynamic server list has a pod that has gone. It still counts for the quorum.',
+    cause: '`replicas` was lowered, and the pod has not removed itself.',
+    evidence: listEvidence,
+    remedy: [
+      listRemedy,
+      'Without a quorum, they bring the pod back, because its claim can have the newest writes. If that is gone, run `succession recover`.',
+    ],
+  },
+  'stale-list': {
+    meaning:
+      'On Kubernetes: the dynamic file of this pod differs from the committed server list. Each start reads that file.',
+    cause: 'The list has changed while the pod was down, or the file was overwritten.',
+    evidence: listEvidence,
+    remedy: [listRemedy],
+  },
+  'own-ensemble': {
+    meaning:
+      'On Kubernetes: this pod lists only itself, and leads alone. Its clients see other data than those of the others.',
+    cause:
+      'It has come back empty while no other pod was Ready, and its start script has begun a new ensemble.',
+    evidence: listEvidence,
+    remedy: [
+      listRemedy,
+      'Writes that only this pod has accepted remain only in its folder `version-2.TIME`.',
     ],
   },
   rollout: {

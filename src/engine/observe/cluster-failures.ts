@@ -4,7 +4,7 @@ import type { Ensemble } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
 import type { ServerReport, ServiceObservation } from '../../model/server-report.js';
 import { formatList } from '../../model/wording.js';
-import type { MemberFinding } from '../contract/member-checks.js';
+import { isListFault, type MemberFinding } from '../contract/member-checks.js';
 import type { ServiceStatus } from '../contract/service-status.js';
 import { type ClusterSnapshot, reconfigurableHost } from './cluster-snapshot.js';
 import type { EnsembleConflict } from './ensemble-conflicts.js';
@@ -20,10 +20,15 @@ interface JudgedEnsemble {
 
 /** A clause each, the worst first. Empty: nothing shows that clients can't write, that the members disagree, or that Mesos is down. */
 export function failuresOf({ writes, conflicts, findings, dependent }: JudgedEnsemble): readonly string[] {
+  // These say which pod has made the lists differ. An observer that should vote is only a risk.
+  const ofLists = findings.filter(isListFault);
+  const fails =
+    writes === 'no' || (conflicts.length > 0 && ofLists.some(({ code }) => code !== 'stays-observer'));
+  const unexplained = conflicts.filter(({ kind }) => kind !== 'server-list' || ofLists.length === 0);
   return [
     ...(writes === 'no' ? ['there is no quorum'] : []),
-    ...new Set(conflicts.map(({ kind }) => `conflict (${kind})`)),
-    ...codesOnHosts(findings.filter(({ effect }) => effect === 'other-data')),
+    ...new Set(unexplained.map(({ kind }) => `conflict (${kind})`)),
+    ...codesOnHosts(findings.filter((one) => one.effect === 'other-data' || (fails && isListFault(one)))),
     ...(dependent?.findings ?? []).flatMap(({ effect, seen }) => (effect === 'outage' ? seen : [])),
   ];
 }

@@ -85,13 +85,14 @@ export async function planStart(
   };
 }
 
-/** Only `--replicas` leads on, to one of the two sizes. */
+/** Only `--replicas` leads on, to one of the two sizes. For a dynamic list, `status` has the commands. */
 function startOfPods(
   { cluster, file }: { readonly cluster: LiveCluster; readonly file: string },
   change: Change,
   held: readonly HeldList[],
   snapshot: ClusterSnapshot,
 ): PlanStart {
+  if (reconfigurableHost(snapshot) !== null) return { kind: 'other-lists', lines: listLines(held), snapshot };
   const resize = halfDoneResize(
     held.map(({ list }) => list),
     cluster.ensemble,

@@ -183,10 +183,14 @@ export function otherListError(
   snapshot: ClusterSnapshot,
   ways: readonly string[],
 ): Error {
+  const lead =
+    reconfigurableHost(snapshot) === null
+      ? 'See how to go on'
+      : 'No run changes a dynamic list. This names the pod, and prints the kubectl commands that repair the list';
   if (!canJoinLists(cluster.platform))
     return notAsExpected(
       `The server lists do not fit the members ${describeEnsemble(cluster.ensemble)}, so this run can't begin.`,
-      ...[...ways, `See how to go on: ${spell({ kind: 'status' }, file)}`].map((line) => `  ${line}`),
+      ...[...ways, `${lead}: ${spell({ kind: 'status' }, file)}`].map((line) => `  ${line}`),
     );
   const odd = [...snapshot.hosts.values()].find(
     (host) =>

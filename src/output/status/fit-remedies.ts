@@ -2,12 +2,14 @@
 
 import type { CheckCode } from '../../engine/contract/check-codes.js';
 import {
+  isListFault,
   type MemberChecks,
   type MemberFinding,
   needsRebuild,
   withEditedCommands,
   withRemedy,
 } from '../../engine/contract/member-checks.js';
+import { withAllowedRemedy } from './forbidden-commands.js';
 import type { ClusterStatus, MemberStatus } from './status-schema.js';
 import { mayServe } from './verdict.js';
 
@@ -26,7 +28,9 @@ export function withFittingRemedies(status: ClusterStatus, checks: MemberChecks)
   const findings = checks.findings.filter(({ code }) => !isChanging || !usualInChange.includes(code));
   return {
     ...checks,
-    findings: findings.map((finding) => fitted(status, unlessUnread(status, finding, findings))),
+    findings: findings.map((finding) =>
+      withAllowedRemedy(findings, fitted(status, unlessUnread(status, finding, findings))),
+    ),
   };
 }
 
@@ -59,6 +63,7 @@ function fitted({ writes, run }: ClusterStatus, finding: MemberFinding): MemberF
   const { code, commands } = finding;
   if (
     commands === undefined ||
+    isListFault(finding) ||
     code === 'newer-data' ||
     code === 'former-data' ||
     (writes === 'yes' && run === null)

@@ -7,6 +7,7 @@ import {
   weakensMember,
   hasLaterEpoch,
   hasOtherHistory,
+  isListFault,
   needsRebuild,
 } from '../../engine/contract/member-checks.js';
 import { offer, type OfferedCommand, spell } from '../../engine/contract/next-command.js';
@@ -14,6 +15,7 @@ import { type Resize, halfDoneResize } from '../../model/change/replicas.js';
 import { addressesIn, quorumOf } from '../../model/ensemble.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
+import { allowedCommands } from './forbidden-commands.js';
 import { hasUnreadDisk, isRunAtRest } from './fit-remedies.js';
 import { lacksDataForQuorum, seesNoQuorum } from './lost-quorum.js';
 import { hasRunProcess, type OpenRun, openRunCommands } from './open-run.js';
@@ -28,7 +30,10 @@ export function commandsAfterStatus(
   clusterFile: string,
   startLine?: LiveCluster['startLine'],
 ): readonly Advice[] {
-  const repairs = repairCommands(status, platform, clusterFile, startLine);
+  const repairs = allowedCommands(
+    status.checks?.findings ?? [],
+    workByHand(status, clusterFile) ?? repairCommands(status, platform, clusterFile, startLine),
+  );
   const { lostLock: run } = status;
   if (run === undefined) return repairs;
   // If the data were lost with the lock, a member that is down can have their last copy, which a rebuild would erase.
@@ -39,6 +44,14 @@ export function commandsAfterStatus(
   return [...guarded, offer({ kind: 'abandon', run }, 'when you know why its lock is gone, end the run')];
 }
 
+/** No run can begin or go on before this work. Null: there is none, or a process works on a run. */
+function workByHand({ checks, openRun }: ClusterStatus, clusterFile: string): readonly Advice[] | null {
+  const work = checks?.findings.find(({ byHand }) => byHand !== undefined)?.byHand;
+  if (work === undefined || (openRun !== undefined && hasRunProcess(openRun))) return null;
+  const purpose = `${work.purpose}. Then wait a minute, and check`;
+  return [{ ...offer({ kind: 'status' }, purpose, clusterFile), before: work.lines }];
+}
+
 function repairCommands(
   status: ClusterStatus,
   platform: string,
@@ -46,6 +59,8 @@ function repairCommands(
   startLine: LiveCluster['startLine'],
 ): readonly Advice[] {
   const { members, conflicts, lists = [], writes, openRun, checks } = status;
+  const apart = checks?.findings.find(({ code }) => code === 'own-ensemble')?.commands;
+  if (apart !== undefined && openRun === undefined) return apart;
   if (conflicts.some(({ kind }) => kind === 'two-leaders'))
     return [offer({ kind: 'explain', code: 'two-leaders' }, 'find out which side to stop')];
   const listed = addressesIn(...lists.map(({ list }) => list));
@@ -65,7 +80,8 @@ function repairCommands(
   // A run can stop members on purpose, and nothing else must change them meanwhile.
   if (openRun !== undefined && hasRunProcess(openRun)) return ofRun;
   const about = {
-    findings,
+    // A recovery corrects each list.
+    findings: findings.filter((finding) => !isListFault(finding)),
     startsServers: hasPods({ platform }),
     canRecover: capabilities.recovery,
     recoveryNeeds: lostQuorum?.needs,

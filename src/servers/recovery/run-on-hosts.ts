@@ -36,12 +36,13 @@ export async function runOn(
   {
     ownership,
     limitMs: timeoutMs = changeLimitMs,
-  }: { readonly ownership?: Ownership; readonly limitMs?: number } = {},
+    stdin = '',
+  }: { readonly ownership?: Ownership; readonly limitMs?: number; readonly stdin?: string } = {},
 ): Promise<Outcome> {
   const { cluster, transport, signal } = hosts;
   const host = knownServer(cluster, address);
   const text = recoveryScript(hosts, host, script, ownership);
-  return scriptOutcome(host, await transport.run(host.dial, text, { stdin: '', timeoutMs, signal })).outcome;
+  return scriptOutcome(host, await transport.run(host.dial, text, { stdin, timeoutMs, signal })).outcome;
 }
 
 /** For readers that would go on without a silent host. Only for commands that can be repeated, and have no streams. */

@@ -40,6 +40,11 @@ const exceptions: readonly (readonly [string, string, string])[] = [
   ['check-pages.ts', 'or a tool that prunes objects', 'a cause, and no advice'],
   ['move-tasks.ts', 'if it never had a vote', 'a task of the run, which compares the disk first'],
   ['end-pod.ts', 'the StatefulSet without its pods', 'pods and claims stay'],
+  [
+    'list-findings.ts',
+    "'delete', 'pod', name",
+    'a quorum serves without this pod, whose claims were checked',
+  ],
   ['used-hosts.ts', "quote('rm', '-rf'", 'the same command has copied the data before'],
   ['kubernetes.md', 'kubectl delete pvc "$claim"', 'the same command has set the volume to Retain'],
   ['kubernetes.md', 'If the claim still has a pod', 'its volume is retained'],

@@ -105,6 +105,21 @@ function optOutsIn(all: Readonly<Record<string, string>>): Record<string, string
 
 /** The held pod owns it, so Kubernetes deletes it if somebody removes the finalizer by hand. */
 export function secondPodFor(cluster: SetCluster, pod: Pod, use: SecondPodUse): object {
+  const seconds = lifeSeconds[isReadOnly(use) ? 'read' : 'write'];
+  return secondPodRunning(cluster, pod, use, ['sleep', String(seconds)]);
+}
+
+function isReadOnly(use: SecondPodUse): boolean {
+  return use === 'read' || use === 'read-small';
+}
+
+/** {@link secondPodFor}, with another command than `sleep`. */
+export function secondPodRunning(
+  cluster: SetCluster,
+  pod: Pod,
+  use: SecondPodUse,
+  command: readonly string[],
+): object {
   const { name, uid, labels, annotations } = pod.metadata;
   const { secondPod } = cluster.kubernetes;
   const {
@@ -120,7 +135,7 @@ export function secondPodFor(cluster: SetCluster, pod: Pod, use: SecondPodUse): 
     runtimeClassName,
   } = pod.spec;
   const own = containers.find((container) => container.name === cluster.found.container);
-  const readOnly = use === 'read' || use === 'read-small';
+  const readOnly = isReadOnly(use);
   // Most volumes can be attached to only one node, and a pod that is not deleted keeps them there.
   const isPinned = (readOnly || use === 'keep') && pod.metadata.deletionTimestamp === undefined;
   const volumeMounts =
@@ -158,7 +173,7 @@ export function secondPodFor(cluster: SetCluster, pod: Pod, use: SecondPodUse): 
           imagePullPolicy: own?.imagePullPolicy,
           resources: secondPodResources(cluster, pod, use),
           securityContext: own?.securityContext,
-          command: ['sleep', String(lifeSeconds[readOnly ? 'read' : 'write'])],
+          command,
           volumeMounts,
         },
       ],

@@ -17,6 +17,7 @@ import {
 } from '../../../servers/member/discover/found-member.js';
 import { readServers } from '../../../servers/member/discover/read-servers.js';
 import { cacheSecondsOn } from '../../../servers/member/dns-cache.js';
+import { isSettingOn } from '../../../servers/member/read-server.js';
 import { execTransport } from '../api/exec-transport.js';
 import { type ApiFailure, kubectlLine } from '../api/kubectl.js';
 import type { PodContainer } from '../api/objects.js';
@@ -188,13 +189,20 @@ export function podsOf(
   // A standalone server has no server line.
   const namesInTemplate = (address: Address): readonly string[] =>
     podNamesIn(set.metadata.name, set.spec.template.spec).filter((name) => name.startsWith(`${address}.`));
+  const namesLike = (address: Address): readonly string[] =>
+    lines.flatMap(({ pod = '', names }) =>
+      names.flatMap((name) => (name.startsWith(`${pod}.`) ? address + name.slice(pod.length) : [])),
+    );
+  // Scripts that change the list by `reconfig` make each new pod an observer first.
+  const isDynamic = first !== undefined && isSettingOn(first, 'reconfigEnabled');
   const found = ordered.map((address) => {
     const own = lines.filter(({ pod }) => pod === address);
+    const elsewhere = isDynamic ? namesLike(address) : namesInTemplate(address);
     return {
       address,
       id: own[0]?.id ?? Math.max(0, ordinalOf(address) + offset),
-      isVoter: wanted.includes(address) && own[0]?.role !== 'observer',
-      names: [...new Set(own.length > 0 ? own.flatMap(({ names }) => names) : namesInTemplate(address))],
+      isVoter: wanted.includes(address) && (isDynamic || own[0]?.role !== 'observer'),
+      names: [...new Set(own.length > 0 ? own.flatMap(({ names }) => names) : elsewhere)],
     };
   });
   // Contradicting lists can give two pods one id. The comparison of the lists reports that.

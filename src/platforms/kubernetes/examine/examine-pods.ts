@@ -52,6 +52,8 @@ import { servingLeader } from '../../../servers/storage/history/ensemble-history
 import { podState, hasJustRestarted } from '../observe/pod-state.js';
 import type { SetView } from '../api/read-set.js';
 import { rebuildOf, spell } from '../../../engine/contract/next-command.js';
+import { withoutListEffects } from './list-findings.js';
+import { checkDynamicList } from './read-lists.js';
 import { checkWaitingPods } from './waiting-pods.js';
 
 type ObserveService = (address: Address) => Promise<ServiceObservation>;
@@ -93,11 +95,15 @@ export async function examinePods(
   const causes = await Promise.all(members.map((address) => whyPodIsDown(hosts, view, address, signal)));
   // A run that changes the size begins with one server list too, unless it ends such a change.
   const { resize, ...unchanged } = hosts;
-  const [obstacle, ...further] = [
-    ...setObstacles(passingLists.length === 0 ? unchanged : hosts, view),
-    ...otherLists,
-  ];
+  const ofObjects = setObstacles(passingLists.length === 0 ? unchanged : hosts, view);
   const isStatus = plan === undefined && depth !== 'causes' && depth !== 'hosts';
+  const pods = members.flatMap((address) => view.pods.get(address) ?? []);
+  const ofClaims =
+    depth === 'causes' ? [] : await checkClaims(hosts, pods, isStatus ? 'status' : 'run', signal);
+  const known = [...ofObjects, ...('kind' in ofClaims ? [] : ofClaims), ...checked.checks.findings];
+  const listFaults =
+    isStatus || plan !== undefined ? await checkDynamicList(hosts, view, observeService, known, signal) : [];
+  const [obstacle, ...further] = withoutListEffects(listFaults, [...ofObjects, ...otherLists]);
   const ofSet = isStatus
     ? [
         ...(obstacle === undefined ? templateFindings(view) : [obstacle]),
@@ -116,9 +122,6 @@ export async function examinePods(
   const own = [...[...causes, ofResize].filter((cause) => cause !== null), ...ofSet].map((finding) =>
     withClusterFile(finding, clusterFile),
   );
-  const pods = members.flatMap((address) => view.pods.get(address) ?? []);
-  const ofClaims =
-    depth === 'causes' ? [] : await checkClaims(hosts, pods, isStatus ? 'status' : 'run', signal);
   // A container in a crash loop ends while it is read. A plan reads its disk through a second pod.
   const crashing = services.flatMap(({ address, mode }) =>
     mode === null && isCrashing(view, address, hosts.found.container) ? [address] : [],
@@ -126,8 +129,8 @@ export async function examinePods(
   const verdicts = withUnreadAsLasting(checked.verdicts, crashing);
   const findings = worstFirst([
     ...('kind' in ofClaims ? [] : ofClaims),
-    ...own,
-    ...withOneNoteOfPorts(checked.checks.findings),
+    ...(isStatus ? listFaults.map((finding) => withClusterFile(finding, clusterFile)) : []),
+    ...withoutListEffects(listFaults, [...own, ...withOneNoteOfPorts(checked.checks.findings)]),
   ]);
   const steady = members
     .filter((pod) => !crashing.includes(pod))
@@ -140,6 +143,7 @@ export async function examinePods(
       services.flatMap(({ version }) => version ?? []),
     );
     // A finding without a host does not block a repair, but these must.
+    if (listFaults.length > 0) return listFaults.map(defectProblem);
     if (obstacle !== undefined) return [defectProblem(obstacle)];
     const fates = await checkKeptPods(watched, view, plan, held);
     const ofSteps = await checkPodSteps(watched, view, plan, signal, held, fates.staying);

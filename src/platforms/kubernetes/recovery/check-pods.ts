@@ -28,7 +28,10 @@ import { checkRebuild } from '../examine/check-steps.js';
 import { readLogErrors } from '../observe/pod-log.js';
 import { setObstacles, sizeRemedy } from '../observe/set-obstacles.js';
 import { awaitedBefore, hasOldTemplate, isReady, podState } from '../observe/pod-state.js';
-import { votingPods } from '../observe/set-hosts.js';
+import { keepListsWithData } from '../actions/list-file.js';
+import { lacksOwnId } from '../observe/dynamic-list.js';
+import { modelAmong, noModel } from './recovered-list.js';
+import { type SetHosts, votingPods } from '../observe/set-hosts.js';
 import type { StatefulSetContext } from '../actions/pod-disks.js';
 
 const wholeSet = 'the StatefulSet';
@@ -39,7 +42,8 @@ export function setProblems(cluster: SetCluster, view: SetView): readonly HostPr
   const [obstacle] = setObstacles(cluster, view);
   if (obstacle !== undefined) return [defectProblem(obstacle)];
   const others = found.pods.filter(({ isVoter }) => !isVoter).map(({ address }) => address);
-  if (others.length > 0)
+  // A recovery takes pods that have gone out of a dynamic list.
+  if (others.length > 0 && !keepListsWithData(cluster, view))
     return [hostProblem(wholeSet, `a server list names ${formatList(others)} besides its pods`, sizeRemedy)];
   const faults = addressesIn(votingPods(cluster)).flatMap(
     (address) => stateProblem(cluster, view, address) ?? [],
@@ -185,7 +189,9 @@ export async function crashProblems(
         `${requestRemedy(log)}. To go on without the log, add --ignore-logs`,
       ),
     ];
-  const errors = log.kind === 'answered' ? log.value : [];
+  // A recovery gives the pod a list that has it.
+  const isCured = (error: string): boolean => keepListsWithData(hosts, view) && lacksOwnId.test(error);
+  const errors = log.kind === 'answered' ? log.value.filter((error) => !isCured(error)) : [];
   return loggedCauses(
     address,
     { name: 'the log of its container', errors },
@@ -216,8 +222,13 @@ export async function newPodProblems(
     ]),
   );
   const old = [...view.pods.keys()].filter((address) => hasOldTemplate(view, address));
+  const writesLists = keepListsWithData(hosts, view);
   const ofLists = survivors.flatMap(({ address, server: { ensemble } }) =>
-    ensemble === null || ensemble.length === 0 || sameEnsemble(ensemble, cluster.ensemble)
+    ensemble === null ||
+    ensemble.length === 0 ||
+    sameEnsemble(ensemble, cluster.ensemble) ||
+    (writesLists &&
+      ensemble.every((member) => hosts.found.pods.some((pod) => pod.address === member.address)))
       ? []
       : [
           hostProblem(
@@ -237,5 +248,25 @@ export async function newPodProblems(
             'Succession has not checked that one',
           ),
         ];
-  return [...ofLists, ...ofPods.flat(), ...ofTemplate];
+  const servers = survivors.map(({ server }) => server);
+  return [
+    ...ofLists,
+    ...(writesLists ? [dynamicListProblem(hosts, servers)] : []),
+    ...ofPods.flat(),
+    ...ofTemplate,
+  ];
+}
+
+/** A hint, unless the list can't be made. */
+function dynamicListProblem(hosts: SetHosts, servers: readonly AnsweringHost['server'][]): HostProblem {
+  if (modelAmong(hosts, servers) === undefined) return hostProblem(wholeSet, noModel.seen, noModel.remedy);
+  const seen = `gets the dynamic server list ${describeEnsemble(hosts.cluster.ensemble)}`;
+  const gone = hosts.found.pods.filter(({ isVoter }) => !isVoter).map(({ address }) => address);
+  return hostHint(
+    'Each pod',
+    seen,
+    gone.length === 0
+      ? 'all of them vote'
+      : `the claims of ${formatList(gone)} are not read, and writes that only they have will be missing`,
+  );
 }

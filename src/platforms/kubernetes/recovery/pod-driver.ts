@@ -23,6 +23,9 @@ import { setObstacles } from '../observe/set-obstacles.js';
 import { hasHold, holdingRun, podState } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
 import { proveReturnOfAll } from './check-pods.js';
+import { writeRecoveredList } from './recovered-list.js';
+import { keepListsWithData } from '../actions/list-file.js';
+import { hasDynamicList } from '../observe/dynamic-list.js';
 import { secondPodsObstacle } from './count-second-pods.js';
 import { heldDisks, isHeldBy, type StatefulSetContext, workOnPod } from '../actions/pod-disks.js';
 import { execPrefix } from '../actions/pod-disk-access.js';
@@ -44,7 +47,10 @@ export function podDriver(hosts: SetHosts, platform: Platform): RecoveryDriver {
       onEachPod(hosts, work, work.targets, (podContext, pod) => claimPod(work, podContext, pod)),
     stopObstacle: (work) => changedSet(hosts, work),
     stop: (work) => holdAll(hosts, platform, work),
-    replace: replaceOnClaims,
+    replace: async (work, newData) => {
+      const listed = await replaceList(hosts, work);
+      return listed === null || listed.kind === 'done' ? replaceOnClaims(work, newData) : listed;
+    },
     start: (work) => releaseAll(hosts, work),
     lastChecks: () => [],
     release: (work) => removeMarks(hosts, work),
@@ -171,6 +177,15 @@ async function deleteHeld(
     (await claimObstacle(podContext, pod)) ?? deleted(podContext, pod);
   const refusal = await attempt();
   return refusal?.kind === 'failed' && (await mayRetry(context)) ? attempt() : refusal;
+}
+
+/** Null: the new pods get their server list from the chart. */
+async function replaceList(hosts: SetHosts, work: RecoveryContext): Promise<Outcome | null> {
+  const { servers } = hosts.found;
+  if (servers === null || !hasDynamicList(hosts)) return null;
+  const answer = await hosts.view(work.hosts.signal, 0);
+  if (answer.kind === 'failed') return afterFailure(answer);
+  return keepListsWithData(hosts, answer.value) ? writeRecoveredList(hosts, servers, work) : null;
 }
 
 function replaceOnClaims(

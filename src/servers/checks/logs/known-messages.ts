@@ -210,7 +210,7 @@ export const knownMessages: readonly KnownMessage[] = [
     cause: 'its myid has no id of the server list',
     fromLogAlone: {
       advice:
-        'compare the file myid in dataDir with the server list, which can be in a dynamic file. Correct the wrong one: myid has only the number, and no two servers may share it',
+        'compare the file myid in dataDir with the server list, which can be in a dynamic file. Correct the wrong one: myid has only the number, and no two servers may share it. On Kubernetes, the pod has probably dropped out of a dynamic list: `succession status` prints the commands that add it again',
     },
     explains: 'end',
     remedy: ({ paths }) => `write the number of its server line into ${paths.data}/myid`,
