@@ -3,7 +3,7 @@
 // @module-tag long
 
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { listCodes } from '../../../src/engine/contract/check-codes.js';
+import { isListFault } from '../../../src/engine/contract/member-checks.js';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 
@@ -21,10 +21,6 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
       await zk.remove();
     });
     await zk.write('/kept', 50);
-    const faults = async () =>
-      (await zk.findings()).flatMap(({ code, host }) =>
-        listCodes.includes(code) ? `${code} on ${host}` : [],
-      );
     const restarts = (pod: string) =>
       zk.kubectl('get', 'pod', pod, '-o', 'jsonpath={.status.containerStatuses[0].restartCount}');
     const end = async (pod: string, script = 'true') => {
@@ -32,20 +28,20 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
       await zk.inPod(pod, `${script} && kill 1`).catch(() => 'the container has ended first');
       await expect.poll(() => restarts(pod), soon).not.toBe(before);
     };
-    /** Waits until `status` has these faults, and returns its text. */
-    const seen = async (...expected: string[]) => {
-      await expect.poll(faults, soon).toEqual(expect.arrayContaining(expected));
-      const { out } = await zk.run('status');
-      const [headline] = /(?:Failing|At risk): [^.]*/.exec(out.replaceAll(/\s+/g, ' ')) ?? [out];
-      for (const fault of expected)
-        for (const word of fault.split(' on ')) expect(headline, out).toContain(word);
+    /** Waits until the headline of `status` has these words, and returns its text. */
+    const seen = async (expected: string) => {
+      let out = '';
+      const headline = async () => {
+        ({ out } = await zk.run('status'));
+        return /(?:Failing|At risk): [^.]*/.exec(out.replaceAll(/\s+/g, ' '))?.[0] ?? out;
+      };
+      await expect.poll(headline, soon).toContain(expected);
       expect(out).not.toContain('--replicas N');
       return out;
     };
     return {
       ...zk,
       end,
-      seen,
       reconfig: (...words: string[]) =>
         zk.kubectl(
           'exec',
@@ -60,23 +56,28 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
       whenCrashing: (pod: string) =>
         expect.poll(() => zk.kubectl('get', 'pod', pod), soon).toMatch(/CrashLoopBackOff|Error/),
       /** Types the lines under "What to do" into a shell. */
-      follow: async (...expected: string[]) => {
-        const out = await seen(...expected);
+      follow: async (expected: string) => {
+        const out = await seen(expected);
         const lines =
           out.slice(out.lastIndexOf('\nWhat to do')).match(/^ +(?:kubectl|printf|sleep) .*/gm) ?? [];
         expect(lines, out).not.toEqual([]);
         await lab().admin(['sh', '-ec', lines.join('\n')]);
+        return out;
       },
-      recover: async (...expected: string[]) => {
-        expect(await seen(...expected)).toMatch(/^ +\S*succession recover(?: --cluster \S+)?$/m);
-        expectStatus(await zk.run('recover', '--confirm', (await zk.status()).cluster), 0);
+      recover: async (expected: string) => {
+        const out = await seen(expected);
+        const [cluster = ''] = out.split(':');
+        expect(out).toMatch(/^ +\S*succession recover(?: --cluster \S+)?$/m);
+        expectStatus(await zk.run('recover', '--confirm', cluster), 0);
       },
       expectWhole: async (pods = all) => {
         await zk.whenWhole(pods);
-        await expect.poll(faults, soon).toEqual([]);
-        await expect
-          .poll(async () => (await zk.status()).verdict, soon)
-          .toBe(pods.length === 3 ? 'healthy' : 'at-risk');
+        const state = async () => {
+          const { verdict, conflicts, checks } = await zk.status();
+          return { verdict, conflicts, faults: checks?.findings.filter(isListFault) };
+        };
+        const verdict = pods.length === 3 ? 'healthy' : 'at-risk';
+        await expect.poll(state, soon).toEqual({ verdict, conflicts: [], faults: [] });
         expect(await zk.count('/kept', pods)).toEqual(pods.map(() => 50));
       },
     };
@@ -87,10 +88,9 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
     await zk.reconfig('-remove', '2');
     await zk.end('zk-1');
     await zk.whenCrashing('zk-1');
-    expect(await zk.seen('not-in-list on zk-1')).toContain('My id 2 not in the peer list');
     for (const change of [['--rebuild', 'zk-1'], ['--restart']])
       expect(expectStatus(await zk.run('apply', ...change, '--yes'), 5)).not.toContain('--replicas');
-    await zk.follow('not-in-list on zk-1');
+    expect(await zk.follow('not-in-list on zk-1')).toContain('My id 2 not in the peer list');
     await zk.expectWhole();
     expect(await zk.inPod('zk-1', 'ls /data/version-2.*')).toContain('log.');
 
@@ -132,7 +132,7 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
     const zk = await install('gone');
     await zk.kubectl('scale', 'statefulset/zk', '--replicas=1');
     await zk.kubectl('wait', '--for=delete', 'pod/zk-1', 'pod/zk-2', '--timeout=120s');
-    await zk.follow('entry-without-pod on zk-1', 'entry-without-pod on zk-2');
+    await zk.follow('entry-without-pod on zk-1 and zk-2');
     await zk.expectWhole();
 
     await zk.kubectl('scale', 'statefulset/zk', '--replicas=2');
@@ -153,7 +153,7 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
     await expect.poll(() => zk.inPod('zk-1', `cat ${listFile}`), soon).not.toContain('server.2');
     for (const pod of ['zk-2', 'zk-1']) await zk.end(pod);
     for (const pod of ['zk-2', 'zk-1']) await zk.whenCrashing(pod);
-    await zk.follow('not-in-list on zk-1', 'not-in-list on zk-2');
+    await zk.follow('not-in-list on zk-1 and zk-2');
     await expect.poll(() => zk.inPod('zk-0', `cat ${listFile}`), soon).toMatch(/^server\.2=.*participant/m);
     await expect.poll(() => zk.modes(['zk-1']), soon).toEqual(['follower']);
     await zk.follow('not-in-list on zk-2');

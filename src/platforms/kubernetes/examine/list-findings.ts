@@ -135,12 +135,12 @@ function seenOf({ cluster, view, comparison }: ListFacts, fault: ListFault): str
     case 'not-in-list': {
       const state = podState(view, pod, cluster.found.container);
       const effects = {
-        serves: 'It serves without a vote, and crashes at its next start',
-        runs: 'Its server runs, but does not serve',
-        'lacks-own-id': 'So it crashes at each start',
-        down: `No server runs there${state.kind === 'runs' ? '' : `: ${state.reason}`}`,
+        serves: 'it serves without a vote, and would crash at its next start',
+        runs: 'its server has no vote, and does not serve',
+        'lacks-own-id': 'it crashes at each start',
+        down: `no server runs there${state.kind === 'runs' ? '' : ` (${state.reason})`}. It would have no vote`,
       };
-      return `it is not in the dynamic server list: ${right}. ${effects[server]}`;
+      return `${effects[server]}, because the dynamic list lacks it: ${right}`;
     }
   }
 }
