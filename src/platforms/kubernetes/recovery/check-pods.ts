@@ -19,7 +19,8 @@ import {
   lacksSnapshot,
 } from '../../../servers/recovery/preflight/check-target.js';
 import type { AnsweringHost } from '../../../servers/recovery/preflight/host-state.js';
-import { deletePod, parallelRemedy } from '../actions/end-pod.js';
+import { deletePod } from '../actions/end-pod.js';
+import { orderRemedy } from './order-remedy.js';
 import { proveReturn } from '../admission/prove-return.js';
 import { kubectlLine, dryRunWords, requestRemedy } from '../api/kubectl.js';
 import type { SetView } from '../api/read-set.js';
@@ -82,7 +83,7 @@ function stateProblem(cluster: SetCluster, view: SetView, address: Address): Hos
         address,
         `${state.reason}. Without a pod to hold, the member could start in the middle of the recovery`,
         awaitedBefore(view, address).length > 0
-          ? parallelRemedy(cluster.kubernetes)
+          ? orderRemedy(cluster)
           : 'wait until the StatefulSet has created it',
       );
   }
@@ -117,7 +118,7 @@ export function orderProblems(
     hostProblem(
       first,
       seen,
-      `if the pod has only just started, repeat the command. Otherwise ${parallelRemedy(cluster.kubernetes)}`,
+      `if the pod has only just started, repeat the command. Otherwise ${orderRemedy(cluster)}`,
     ),
   ];
 }
