@@ -357,7 +357,10 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     cause: 'The data have grown, or an edit lowers the heap.',
     evidence:
       '`-Xmx`, also that of the next start, beside the size of the data and 400 bytes for each node. This is an estimate.',
-    remedy: ['Raise `-Xmx`, then run `succession apply --restart`.'],
+    remedy: [
+      'See what fills the heap with `succession tree`.',
+      'Raise `-Xmx`, then run `succession apply --restart`.',
+    ],
   },
   'program-changed': {
     meaning:

@@ -160,6 +160,14 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
     await zk.expectWhole();
   });
 
+  test('stays whole if a pod returns empty or is rebuilt', async () => {
+    const zk = await install('empty');
+    await zk.kubectl('delete', 'pvc/data-zk-1', 'pod/zk-1');
+    await zk.expectWhole();
+    expectStatus(await zk.run('apply', '--rebuild', 'zk-2', '--yes'), 0);
+    await zk.expectWhole();
+  });
+
   test('is written anew by a recovery, for pods that are empty or have gone', async () => {
     const zk = await install('lost');
     await zk.kubectl('scale', 'statefulset/zk', '--replicas=1');

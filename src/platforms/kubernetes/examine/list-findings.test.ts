@@ -7,6 +7,7 @@ import { setObject, storedSet, viewOf } from '../../../../test/support/kubernete
 import { claimedPod } from '../../../../test/support/stand-in-set.js';
 import { memberFinding, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { invariant } from '../../../model/invariant.js';
+import { rebuildRemedy } from '../../../servers/member/read-server.js';
 import { type ComparedPod, compareLists, type DynamicList, listOfPods } from '../observe/dynamic-list.js';
 import { clientWords, setAsideScript, writeListScript } from './list-commands.js';
 import { listFindings, withoutListEffects } from './list-findings.js';
@@ -34,7 +35,7 @@ function list(ids: string, version = 5n): DynamicList {
   return read;
 }
 
-type State = Omit<ComparedPod, 'pod'>;
+type State = Omit<ComparedPod, 'pod'> & { readonly cause?: MemberFinding };
 const leads = (ids: string, version?: bigint): State => ({
   ...serves(ids, version),
   committed: list(ids, version),
@@ -47,9 +48,10 @@ const serves = (ids: string, version?: bigint): State => ({
 const waits = (ids: string, version?: bigint): State => ({ ...serves(ids, version), server: 'runs' });
 const crashes: State = { server: 'lacks-own-id', file: null, committed: null };
 const down: State = { ...crashes, server: 'down' };
+const damaged: State = { ...down, cause: memberFinding('not-serving', 'zk-1', '', rebuildRemedy('zk-1')) };
 
 function findingsOf(states: readonly State[], withClaim: string[] = [], others: MemberFinding[] = []) {
-  const pods = states.map((state, n) => ({ ...state, pod: `zk-${n}`, process, log: [] }));
+  const pods = states.map((state, n) => ({ cause: null, ...state, pod: `zk-${n}`, process, log: [] }));
   const view = viewOf(
     setObject({ replicas: pods.length }),
     pods.map(({ pod }) => claimedPod(pod)),
@@ -76,6 +78,18 @@ const byNewPod = ['replace', 'wait', 'delete'];
 
 test.each<[string, State[], string[], string[]]>([
   ['equal lists', [leads('123'), serves('123'), down], [], []],
+  [
+    'damaged data outside the list',
+    [leads('13'), damaged, serves('13')],
+    ['not-in-list zk-1'],
+    ['add 2:participant', ...byNewPod],
+  ],
+  [
+    'an observer with damaged data',
+    [leads('12o3'), damaged, serves('12o3')],
+    ['stays-observer zk-1'],
+    byNewPod,
+  ],
   ['an election', [waits('123'), waits('123'), waits('123', 0n)], [], []],
   ['two leaders with peers', [leads('12'), serves('12'), leads('34'), serves('34')], [], []],
   ['a leader that was not read', [serves('123'), serves('123'), crashes], [], []],

@@ -8,6 +8,7 @@ import {
   hasOtherHistory,
   memberFinding,
   type MemberFinding,
+  needsRebuild,
   type Remedy,
 } from '../../../engine/contract/member-checks.js';
 import { offer, spell } from '../../../engine/contract/next-command.js';
@@ -27,7 +28,6 @@ import {
   type ListComparison,
   type ListFault,
 } from '../observe/dynamic-list.js';
-import { podState } from '../observe/pod-state.js';
 import {
   clientWords,
   execLine,
@@ -41,6 +41,8 @@ export interface PodEvidence {
   /** Null: no server runs, or it was not read. */
   readonly process: JavaProcess | null;
   readonly log: readonly string[];
+  /** Why its container does not run, if that is not the list. */
+  readonly cause: MemberFinding | null;
 }
 
 export interface ListFacts {
@@ -116,7 +118,7 @@ export function withoutListEffects(
   });
 }
 
-function seenOf({ cluster, view, comparison }: ListFacts, fault: ListFault): string {
+function seenOf({ view, comparison, pods }: ListFacts, fault: ListFault): string {
   const { list, holder, isServed } = comparison;
   const named = isServed ? 'the committed server list' : `the newest server list, that of ${holder},`;
   const right = `${named} is ${describeList(list)}`;
@@ -133,12 +135,12 @@ function seenOf({ cluster, view, comparison }: ListFacts, fault: ListFault): str
         ? `it crashes, because its own dynamic file lacks it, although ${right}`
         : `its dynamic file has ${describeList(file)}, but ${right}`;
     case 'not-in-list': {
-      const state = podState(view, pod, cluster.found.container);
+      const cause = pods.find((one) => one.pod === pod)?.cause ?? null;
       const effects = {
         serves: 'it serves without a vote, and would crash at its next start',
         runs: 'its server has no vote, and does not serve',
         'lacks-own-id': 'it crashes at each start',
-        down: `no server runs there${state.kind === 'runs' ? '' : ` (${state.reason})`}. It would have no vote`,
+        down: `no server runs there${cause === null ? '' : ` (${cause.seen})`}. It would have no vote`,
       };
       return `${effects[server]}, because the dynamic list lacks it: ${right}`;
     }
@@ -207,10 +209,12 @@ function wayOfPod(facts: ListFacts, code: ListFault['code'], name: Address, reco
   const own = pods.find(({ pod }) => pod === name);
   const id = cluster.found.pods.find(({ address }) => address === name)?.id;
   invariant(own !== undefined && id !== undefined, `${name} is a pod of the StatefulSet`);
-  if (own.server === 'down' || (code === 'stays-observer' && own.server !== 'serves'))
-    return {
-      remedy: `first make its server run: ${kubectlLine(cluster.kubernetes, 'describe', 'pod', name)}`,
-    };
+  // The fault forbids a rebuild, but the new start replaces damaged data too.
+  const isDamaged = own.cause !== null && needsRebuild(own.cause);
+  if ((own.server === 'down' && !isDamaged) || (code === 'stays-observer' && own.server === 'runs')) {
+    const readLog = `read its log: ${kubectlLine(cluster.kubernetes, 'logs', name, '-c', cluster.found.container)}`;
+    return { remedy: `first make its server run. For that, ${own.cause?.remedy ?? readLog}` };
+  }
 
   // The leader accepts a list only if a quorum of its voters follow already. An observer does not count (`Leader.isQuorumSynced`).
   const voters = list.entries.filter(({ role, pod }) => role === 'participant' && pod !== name);
@@ -219,7 +223,7 @@ function wayOfPod(facts: ListFacts, code: ListFault['code'], name: Address, reco
   );
   const needsItsVote = serving.length < quorumOf(voters.length + 1);
   const asVoter = entryFor(list, { id, pod: name, role: 'participant' });
-  if (code === 'stays-observer' || (code === 'not-in-list' && own.server === 'serves'))
+  if (own.server === 'serves' && (code === 'stays-observer' || code === 'not-in-list'))
     return {
       purpose: `make ${name} a voter${code === 'stays-observer' ? ', unless it is meant to be an observer' : ' again'}`,
       lines: [
@@ -258,7 +262,7 @@ function newStart(
     };
   const script = `${setAsideScript(found.servers)} && ${write}`;
   const purpose = `start ${name} with the committed list. It copies the data of the leader, and keeps its own files as version-2.TIME`;
-  if (server !== 'lacks-own-id') {
+  if (server === 'serves' || server === 'runs') {
     if (process === null) return { remedy: `repeat the command when ${name} can be read` };
     // Unlike a new pod, a new container keeps its address and an emptyDir, and runs no hook.
     const lines = [execLine(cluster, name, 'sh', '-c', `${script} && kill ${process.pid}`)];

@@ -20,7 +20,7 @@ import {
   lacksOwnId,
   listOfPods,
 } from '../observe/dynamic-list.js';
-import { claimsOf } from '../observe/pod-findings.js';
+import { claimsOf, whyPodIsDown } from '../observe/pod-findings.js';
 import { errorsInLog } from '../observe/pod-log.js';
 import { hasHold, hasJustRestarted, podState } from '../observe/pod-state.js';
 import type { SetHosts } from '../observe/set-hosts.js';
@@ -65,7 +65,7 @@ async function readLists(
   const process = member === null || member.server.pid === 0 ? null : member.server;
   const lines = member?.servers.map(({ id, value }) => [id, value] as const) ?? [];
   const file = member && listOfPods(hosts, versionOf(member.server), lines);
-  const read = { pod, file, committed, process, log: [] };
+  const read = { pod, file, committed, process, log: [], cause: null };
   if (mode !== null) return { ...read, server: 'serves' };
   // In a crash loop, the container runs for some seconds at a time.
   const mayCrash = state.kind === 'crashed' || hasJustRestarted(view, pod, found.container);
@@ -74,7 +74,8 @@ async function readLists(
   if (line !== undefined) return { ...read, server: 'lacks-own-id', log: [line] };
   if (mayCrash && file?.entries.every((entry) => entry.pod !== pod) === true)
     return { ...read, server: 'lacks-own-id' };
-  return { ...read, server: process === null ? 'down' : 'runs' };
+  if (process !== null) return { ...read, server: 'runs' };
+  return { ...read, server: 'down', cause: await whyPodIsDown(hosts, view, pod, signal) };
 }
 
 function versionOf({ listPath }: ServerProcess): bigint {
