@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import type { Command } from 'commander';
 import { history } from '../../operations/history.js';
 import { historyDocument } from '../../output/history/history-document.js';
-import { detailsOption, EnvironmentCommand, integer } from '../options/environment-command.js';
+import { EnvironmentCommand, integer } from '../options/environment-command.js';
 import { chosenSource, type SourceOptions, withSourceOptions } from '../options/source-options.js';
 import { printResult, viewsOf } from '../terminal/print-result.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
@@ -29,7 +29,7 @@ export function historyCommand(program: Program): Command {
       `most lines in each list; default: ${linesInText}, or 1000 with --details or JSON`,
       integer(1, 100_000),
     )
-    .addOption(detailsOption());
+    .option('--details', 'list the single changes, and more lines');
   return withSourceOptions(command)
     .common('--cluster', '--since', '--until', '--details', '--from-file')
     .example('See what has changed around a failure', 'succession history --since 14:00 --until 14:10')
@@ -40,8 +40,8 @@ export function historyCommand(program: Program): Command {
     )
     .note('Times are printed in UTC. A time that you type without a zone is in the zone of this machine.')
     .action(async (path: string | undefined, options: HistoryCommandOptions, self: Command) => {
-      // By default, V8 lets the garbage grow to three times what the command holds.
-      setFlagsFromString('--heap-growing-percent=40');
+      // By default, V8 lets the garbage grow to three times what the command holds, and keeps 100 MB for new objects.
+      setFlagsFromString('--heap-growing-percent=40 --semi-space-growth-factor=1');
       const context = program.context(self);
       const { details, output, home } = context;
       const { since, until, limit = details || output === 'json' ? undefined : linesInText } = options;
