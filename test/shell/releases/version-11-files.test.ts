@@ -3,6 +3,7 @@
 // test/fixtures/restore-of-acls is `restore --overwrite` on real servers, killed before its first write.
 // test/fixtures/other-folders is the plan of `--restart --set dataLogDir=…`, as the planner has made it without servers.
 // test/fixtures/secure-port is the plan of `--restart --set secureClientPort=…`, made in the same way.
+// test/fixtures/kubernetes-new-pods is the plan of kubernetes-kept-pods, as the planner stores it if zk-0 needs a new pod.
 // Never edit them: every later release must read them, and no earlier one may misread them.
 
 import { cpSync, readFileSync } from 'node:fs';
@@ -17,6 +18,7 @@ test.each([
   ['mixed-releases', { zookeeper: '3.4.8', otherReleases: ['3.4.14'] }],
   ['other-folders', { stages: [{ settings: { dataLogDir: '/data/txlog' } }] }],
   ['secure-port', { stages: [{ settings: { secureClientPort: '2281' } }] }],
+  ['kubernetes-new-pods', { stages: [{ keepsPods: true, newPods: ['zk-0'] }] }],
 ])('the stored plan %s verifies, and the schemas of 0.5.0 refuse it', async (name, content) => {
   const file = join(checkout, 'test/fixtures', name, 'plan.json');
   const plan = jsonOf(readFileSync(file, 'utf8'));
