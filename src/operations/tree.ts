@@ -13,7 +13,7 @@ import { countingOpen, readingProgress } from '../servers/storage/disk/read-disk
 import { isCompressionFault } from '../servers/storage/formats/snapshot-format.js';
 import type { AclEntry } from '../servers/storage/formats/transaction-format.js';
 import { OneZnode, type ZnodeDetails } from '../servers/storage/tree/one-znode.js';
-import { type FullZnode, isInSubtree, readZnodes } from '../servers/storage/tree/read-znodes.js';
+import { type FullZnode, isInOrAbove, readZnodes } from '../servers/storage/tree/read-znodes.js';
 import { type SizedPath, type Usage, UsageCount } from '../servers/storage/tree/subtree-usage.js';
 import { openSource, sourceFields } from './inspection/open-source.js';
 import { readState, type TreeState } from './inspection/read-state.js';
@@ -91,7 +91,7 @@ async function readUsage({ say, signal }: OperationContext, state: TreeState, to
     readingProgress(`${files.name}: read the znodes in`, partBytes(needed), say),
   );
   const end = await readZnodes(open, needed, {
-    wants: (path) => isInSubtree(path, top) || isInSubtree(top, path),
+    wants: (path) => isInOrAbove(path, top),
     keep: (data) => data?.length ?? 0,
     observer,
     visit: (znode, session) => {

@@ -10,6 +10,7 @@ import { isRefusedAsNotEmpty, operationsIn } from '../../storage/formats/transac
 import { unknownBecause } from '../../storage/disk/read-disk.js';
 import { canFollow } from '../../storage/disk/transaction-chain.js';
 import type { SubtreeStep } from '../../storage/tree/group-deletions.js';
+import { recordKeeper } from '../../storage/tree/kept-records.js';
 
 /** Transactions of which none is missing. */
 interface LoggedRange {
@@ -95,7 +96,7 @@ function joined(known: SubtreeLog, further: SubtreeLog): SubtreeLog {
 const none: readonly never[] = [];
 
 async function readLog(
-  { open }: DiskFiles,
+  disk: DiskFiles,
   file: DiskFile,
   { top, ownNode }: SearchedPlace,
 ): Promise<SubtreeLog> {
@@ -104,13 +105,15 @@ async function readLog(
   const below = top === '/' ? top : `${top}/`;
   /** The sessions whose last step has only set values. More of these tell nothing new. */
   const setting = new Set<bigint>();
-  await forEachRecord(new ByteWindow(open(file, 'all')), (content) => {
-    const mark = timedZxidIn(content);
+  const keep = recordKeeper(disk, file, top);
+  await forEachRecord(new ByteWindow(disk.open(file, 'all')), (content, place) => {
+    const [mark, operations] = [timedZxidIn(content), operationsIn(content)];
+    keep(content, place, operations);
     const range = ranges.at(-1);
     if (mark.zxid <= (range?.last ?? 0n)) return;
     if (range !== undefined && canFollow(range.last, mark.zxid)) range.last = mark.zxid;
     else ranges.push({ first: mark, last: mark.zxid });
-    const [{ zxid, at }, operations] = [mark, operationsIn(content)];
+    const { zxid, at } = mark;
     if (operations.length === 0 && isRefusedAsNotEmpty(content))
       steps.push({ zxid, at, session: sessionIn(content), created: none, deleted: none, sign: 'not-empty' });
     const changes = operations.filter(({ path }) => path === top || path.startsWith(below));

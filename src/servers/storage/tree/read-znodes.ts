@@ -59,17 +59,24 @@ export interface ReplayObserver {
   ended(path: string, zxid: bigint): void;
 }
 
+/** The records of a part that {@link concernsSubtree}, in their order. Null: the part must be read. */
+export type KeptRecords = (part: FilePart) => readonly Buffer[] | null;
+
 /** `needed`: as in `DiskContent`. Never throws because of a host or a file. */
 export async function readZnodes<Value>(
   open: DiskFiles['open'],
   needed: readonly FilePart[],
   query: ZnodeQuery<Value>,
+  kept: KeptRecords = () => null,
 ): Promise<{ readonly kind: 'read' } | DiskUnknown> {
   const snapshot = needed.find(({ file }) => file.kind === 'snapshot')?.file;
   const replay = new ZnodeReplay(snapshot?.zxid ?? 0n, query);
   try {
-    for (const part of needed.filter(({ file }) => file.kind === 'log'))
-      await forEachRecordIn(open, part, (content) => replay.add(content));
+    for (const part of needed.filter(({ file }) => file.kind === 'log')) {
+      const records = kept(part);
+      if (records === null) await forEachRecordIn(open, part, (content) => replay.add(content));
+      else for (const content of records) replay.add(content);
+    }
     const visitor = replay.snapshotVisitor();
     await (snapshot === undefined
       ? visitEmptyTree(visitor)
@@ -90,18 +97,33 @@ export function isInSubtree(path: string, top: string): boolean {
     : path[top.length] === '/' && path.slice(0, top.length) === top;
 }
 
+/** Whether `path` is in the subtree `top`, or an ancestor of it. */
+export function isInOrAbove(path: string, top: string): boolean {
+  return isInSubtree(path, top) || isInSubtree(top, path);
+}
+
+/** Whether this transaction can change what {@link readSubtree} gives. */
+export function concernsSubtree(content: Buffer, operations: readonly Operation[], top: string): boolean {
+  return (
+    transactionType(content) === transactionTypes.closeSession ||
+    operations.some(({ kind, path }) => isInOrAbove(kind === 'create' ? parentPath(path) : path, top))
+  );
+}
+
 /** The znode `top`, all below it, and its ancestors, each with a copy of its value. Never throws because of a host or a file. */
 export async function readSubtree(
   open: DiskFiles['open'],
   needed: readonly FilePart[],
   top: string,
+  kept?: KeptRecords,
 ): Promise<{ readonly kind: 'read'; readonly znodes: readonly FullZnode[] } | DiskUnknown> {
   const znodes: FullZnode[] = [];
-  const end = await readZnodes(open, needed, {
-    wants: (path) => isInSubtree(path, top) || isInSubtree(top, path),
+  const query: ZnodeQuery<Buffer | null> = {
+    wants: (path) => isInOrAbove(path, top),
     keep: copyOfValue,
     visit: (znode) => znodes.push(znode),
-  });
+  };
+  const end = await readZnodes(open, needed, query, kept);
   return end.kind === 'read' ? { ...end, znodes } : end;
 }
 
