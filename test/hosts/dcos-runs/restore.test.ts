@@ -3,6 +3,7 @@
 
 import { expect, onTestFinished, test } from 'vitest';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
+import { expectDeletionSeen } from '../../support/commands/inspection.js';
 import { dcosLab } from '../../support/dcos-lab/dcos-lab.js';
 import { confirmed, finishedReport, zkCli } from '../../support/dcos-lab/lost-masters.js';
 
@@ -22,6 +23,7 @@ test.skipIf(whyNoHosts() !== null)(
     onTestFinished(() => lab.end());
     for (const command of ['create /app x', 'create /app/state first', 'set /app/state second', 'rmr /app'])
       await zkCli(lab, masters[0], command);
+    await expectDeletionSeen((...args) => lab.cli(...args, '--cluster', lab.clusterFile), '/app', 2);
 
     expect(finishedReport(await lab.cli('restore', '/app', ...confirmed)).restore).toMatchObject({
       creates: 2,

@@ -3,6 +3,7 @@
 
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
+import { expectDeletionSeen } from '../../support/commands/inspection.js';
 import { installRelease, labOfFile } from '../../support/kubernetes-release.js';
 import { finishedReport } from '../../support/zookeeper/lost-quorum.js';
 
@@ -20,6 +21,7 @@ describe.skipIf(lacking !== null)(`a restore on pods${lacking === null ? '' : ` 
     await zk.deleteAll('/jobs');
     await zk.write('/later', 5);
     const [uids, { cluster }] = [await zk.uids(), await zk.status()];
+    await expectDeletionSeen((...args) => zk.run(...args), '/jobs', 201);
 
     const report = finishedReport(await zk.run('restore', '/jobs', '--confirm', cluster, '-o', 'json'));
     expect(report.restore).toMatchObject({ creates: 201, transactions: 1 });
