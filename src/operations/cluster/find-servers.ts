@@ -13,14 +13,14 @@ import { isLoopback, parseAddress } from '../../model/address.js';
 import type { Address } from '../../model/ensemble.js';
 import { allOf } from '../../model/fault.js';
 import type { ServiceObservation } from '../../model/server-report.js';
-import { type FoundServer, type ListedServer, nothingTold } from '../../output/status/ports-only.js';
+import { type AskedServer, type ToldLine, nothingTold } from '../../output/status/ports-only.js';
 import { badInput, valueOf } from '../problem.js';
 import { maxFurtherHosts } from './survey-cluster.js';
 
 const usualPort = 2181;
 
 /** The client ports in a text as people paste it. Throws bad input. */
-export function placesIn(connectionString: string): readonly ServerReach[] {
+export function clientPortsIn(connectionString: string): readonly ServerReach[] {
   // Unlike in a list of hosts, `zk1/kafka` is no file here.
   const items = listItems(connectionString).map((item) => item.replace(/(?<=[\w\]])\/(?!\d+$).*/, ''));
   const hosts = valueOf(
@@ -54,7 +54,7 @@ export async function askServer(place: ServerReach, signal: AbortSignal): Promis
 export async function findServers(
   named: readonly ServerReach[],
   signal: AbortSignal,
-): Promise<readonly FoundServer[]> {
+): Promise<readonly AskedServer[]> {
   const first = await withFurther([], named, true, signal);
   const listed = first.flatMap(({ list, service }) => list.filter(({ id }) => id !== service.serverId));
 
@@ -63,11 +63,11 @@ export async function findServers(
 }
 
 async function withFurther(
-  known: readonly FoundServer[],
+  known: readonly AskedServer[],
   places: readonly ServerReach[],
   isNamed: boolean,
   signal: AbortSignal,
-): Promise<readonly FoundServer[]> {
+): Promise<readonly AskedServer[]> {
   const unasked = places.filter((place) => known.every(({ names }) => !names.includes(nameOf(place))));
   const asked = await Promise.all(unasked.map((place) => readPlace(place, isNamed, signal)));
   const servers = [...known];
@@ -81,8 +81,8 @@ async function withFurther(
 }
 
 async function indexOfSame(
-  servers: readonly FoundServer[],
-  { names, place, service }: FoundServer,
+  servers: readonly AskedServer[],
+  { names, place, service }: AskedServer,
   signal: AbortSignal,
 ): Promise<number> {
   for (const [index, other] of servers.entries()) {
@@ -96,7 +96,7 @@ async function indexOfSame(
   return -1;
 }
 
-async function readPlace(place: ServerReach, isNamed: boolean, signal: AbortSignal): Promise<FoundServer> {
+async function readPlace(place: ServerReach, isNamed: boolean, signal: AbortSignal): Promise<AskedServer> {
   const [service, resolved] = await Promise.all([
     askServer(place, signal),
     resolveName(place.address, { timeoutMs: 2000, signal }),
@@ -123,7 +123,7 @@ function ofNoServer({ address, port }: ServiceObservation): ServiceObservation {
 }
 
 /** The servers on the lines of the server at `source`. A line without a client port gets that of `source`. */
-function listedServers(lines: string, source: ServerReach): readonly ListedServer[] {
+function listedServers(lines: string, source: ServerReach): readonly ToldLine[] {
   return [...lines.matchAll(/^server\.(\d{1,15})=(.+)$/gm)].flatMap(([, id, value = '']) => {
     const server = parseServerValue(value.trim(), '3.6');
     const host = canonicalHost(server?.addresses[0].host ?? '');

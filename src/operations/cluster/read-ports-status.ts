@@ -15,20 +15,20 @@ import { conflictRecheckMs } from '../../engine/observe/ensemble-conflicts.js';
 import type { Address } from '../../model/ensemble.js';
 import { invariant } from '../../model/invariant.js';
 import { typedCommand } from '../../model/shell-word.js';
-import { type FoundServer, statusFromPorts } from '../../output/status/ports-only.js';
+import { type AskedServer, statusFromPorts } from '../../output/status/ports-only.js';
 import type { ClusterStatus } from '../../output/status/status-schema.js';
 import { withChecks } from '../../output/status/status.js';
 import { pause } from '../../remote/pause.js';
 import { compareData, type DataQueries } from '../../servers/checks/data/same-data.js';
 import { zxidText } from '../../servers/storage/disk/disk-files.js';
 import { within } from './cluster.js';
-import { askServer, findServers, nameOf, placesIn } from './find-servers.js';
+import { askServer, findServers, nameOf, clientPortsIn } from './find-servers.js';
 import { withVerdict } from './read-status.js';
 import { withLoadAlarms } from './watch-load.js';
 
 /** Throws bad input for a text that names no servers. */
 export async function readPortsStatus(connectionString: string, stop: AbortSignal): Promise<ClusterStatus> {
-  const named = placesIn(connectionString);
+  const named = clientPortsIn(connectionString);
   const cluster = [...new Set(named.map(nameOf))].join();
   let found = await within(30_000, stop, (signal) => findServers(named, signal));
   if (statusFromPorts(cluster, found).conflicts.length > 0)
@@ -48,14 +48,14 @@ export async function readPortsStatus(connectionString: string, stop: AbortSigna
   return withVerdict({ ...withChecks(watched, checks), next });
 }
 
-function placeOf(found: readonly FoundServer[], address: Address): ServerReach {
+function placeOf(found: readonly AskedServer[], address: Address): ServerReach {
   const place = found.find(({ service }) => service.address === address)?.place;
   invariant(place !== undefined, `${address} was found`);
   return place;
 }
 
 async function observeAgain(
-  found: readonly FoundServer[],
+  found: readonly AskedServer[],
   addresses: readonly Address[],
   signal: AbortSignal,
 ): Promise<Services> {
@@ -64,7 +64,7 @@ async function observeAgain(
 }
 
 async function checkPorts(
-  found: readonly FoundServer[],
+  found: readonly AskedServer[],
   { conflicts }: ClusterStatus,
   signal: AbortSignal,
 ): Promise<MemberChecks> {
@@ -96,7 +96,7 @@ async function checkPorts(
 /** Between two looks at the digests, so that clients can write. */
 const writePauseMs = 200;
 
-function withoutSessions(found: readonly FoundServer[], signal: AbortSignal): DataQueries {
+function withoutSessions(found: readonly AskedServer[], signal: AbortSignal): DataQueries {
   const epoch = found.find(({ service }) => service.mode === 'leader')?.service.epoch ?? 0;
   const epochStart = BigInt(epoch) << 32n;
   return {

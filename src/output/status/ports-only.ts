@@ -13,14 +13,14 @@ interface ClientPlace {
 }
 
 /** A line of a server list. `place` and `name`: of its client port, which can be a guess. */
-export interface ListedServer {
+export interface ToldLine {
   readonly id: number;
   readonly role: 'participant' | 'observer';
   readonly place: ClientPlace;
   readonly name: Address;
 }
 
-export interface FoundServer {
+export interface AskedServer {
   readonly place: ClientPlace;
   /** All names that are known to lead to it. */
   readonly names: readonly Address[];
@@ -29,12 +29,12 @@ export interface FoundServer {
   /** Its `ensemble` has the quorum ports, such as `zk1:2888`. */
   readonly service: ServiceObservation;
   /** Empty: not reported. */
-  readonly list: readonly ListedServer[];
+  readonly list: readonly ToldLine[];
   /** Whether its list has `group.N` lines. */
   readonly hasGroups: boolean;
 }
 
-export function statusFromPorts(cluster: string, found: readonly FoundServer[]): ClusterStatus {
+export function statusFromPorts(cluster: string, found: readonly AskedServer[]): ClusterStatus {
   const listing = found.filter(({ service }) => service.ensemble !== null);
   const source = listing.find(({ service }) => service.mode === 'leader') ?? listing[0];
   const status = source === undefined ? withoutList(cluster, found) : withList(cluster, found, source);
@@ -44,7 +44,7 @@ export function statusFromPorts(cluster: string, found: readonly FoundServer[]):
 
 function answerOf(
   { address, mode, running }: MemberStatus,
-  found: readonly FoundServer[],
+  found: readonly AskedServer[],
 ): Partial<MemberStatus> {
   const report = found.find(({ service }) => service.address === address)?.service;
   // A port that refuses this machine can serve others.
@@ -59,9 +59,9 @@ function statusAmong(cluster: string, voters: Ensemble, all: readonly ServiceObs
 }
 
 /** Servers name each other differently than clients do, so ids tell who is who. `source`: the server whose list counts. */
-function withList(cluster: string, found: readonly FoundServer[], source: FoundServer): ClusterStatus {
+function withList(cluster: string, found: readonly AskedServer[], source: AskedServer): ClusterStatus {
   const related = found.filter((server) => !hasForeignList(server, source));
-  const serverOf = ({ id, name }: ListedServer): FoundServer | undefined =>
+  const serverOf = ({ id, name }: ToldLine): AskedServer | undefined =>
     [source, ...related].find(({ service }) => service.serverId === id) ??
     related.find(({ names, service }) => service.serverId === null && names.includes(name));
   const listed = new Map<number, Address>();
@@ -112,7 +112,7 @@ function writesByLeader({ leader }: ClusterStatus): ClusterStatus['writes'] {
 }
 
 /** Whether nothing connects the list of this server with that of `source`. */
-function hasForeignList({ service, list }: FoundServer, source: FoundServer): boolean {
+function hasForeignList({ service, list }: AskedServer, source: AskedServer): boolean {
   if (service.ensemble === null || service === source.service) return false;
   const sharesLine = service.ensemble.some((line) =>
     source.service.ensemble?.some((other) => sameEnsemble([line], [other])),
@@ -142,7 +142,7 @@ export const nothingTold = {
  * No server tells its list: it has 3.4, allows only `srvr`, or has no leader. The servers that were found stand in for
  * the list, to see who follows whom. They can be a part of it, so they give no failure tolerance.
  */
-function withoutList(cluster: string, found: readonly FoundServer[]): ClusterStatus {
+function withoutList(cluster: string, found: readonly AskedServer[]): ClusterStatus {
   const services = found.flatMap(({ isNamed, service }) => (isNamed || service.mode !== null ? service : []));
   const unusedId = Math.max(0, ...services.map(({ serverId }) => serverId ?? 0)) + 1;
   const voters = services
