@@ -41,6 +41,7 @@ export const effectOfCode = {
   'not-in-list': 'no-vote',
   'stays-observer': 'no-vote',
   'entry-without-pod': 'no-vote',
+  'empty-pod': 'no-vote',
   'stale-list': 'no-start',
   'options-fail': 'no-start',
   'program-missing': 'no-start',
@@ -101,6 +102,7 @@ export const listCodes: readonly CheckCode[] = [
   'stays-observer',
   'entry-without-pod',
   'stale-list',
+  'empty-pod',
 ];
 
 export function isCheckCode(code: string): code is CheckCode {

@@ -493,6 +493,13 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
     evidence: listEvidence,
     remedy: [listRemedy],
   },
+  'empty-pod': {
+    meaning:
+      'On Kubernetes: this pod has come back empty, and can’t get the dynamic server list without a quorum.',
+    cause: 'Too many pods have lost their volumes at once.',
+    evidence: 'Its container runs without a server, without data and without `zoo.cfg`.',
+    remedy: ['Run `succession recover`. All pods get the newest data and one list.'],
+  },
   'own-ensemble': {
     meaning:
       'On Kubernetes: this pod lists only itself, and leads alone. Its clients see other data than those of the others.',

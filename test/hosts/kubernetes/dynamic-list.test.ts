@@ -174,8 +174,7 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
     await zk.kubectl('wait', '--for=delete', 'pod/zk-1', 'pod/zk-2', '--timeout=120s');
     await zk.kubectl('delete', 'pvc', 'data-zk-1', 'data-zk-2');
     await zk.kubectl('scale', 'statefulset/zk', '--replicas=2');
-    await zk.whenCrashing('zk-1');
-    await zk.recover('entry-without-pod on zk-2');
+    await zk.recover('entry-without-pod on zk-2; empty-pod on zk-1');
     await zk.expectWhole(['zk-0', 'zk-1']);
   });
 });

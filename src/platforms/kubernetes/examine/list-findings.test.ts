@@ -48,6 +48,7 @@ const serves = (ids: string, version?: bigint): State => ({
 const waits = (ids: string, version?: bigint): State => ({ ...serves(ids, version), server: 'runs' });
 const crashes: State = { server: 'lacks-own-id', file: null, committed: null };
 const down: State = { ...crashes, server: 'down' };
+const empty: State = { ...crashes, server: 'empty' };
 const damaged: State = { ...down, cause: memberFinding('not-serving', 'zk-1', '', rebuildRemedy('zk-1')) };
 
 function findingsOf(states: readonly State[], withClaim: string[] = [], others: MemberFinding[] = []) {
@@ -90,6 +91,8 @@ test.each<[string, State[], string[], string[]]>([
     ['stays-observer zk-1'],
     byNewPod,
   ],
+  ['an empty pod beside a quorum', [leads('123'), empty, serves('123')], [], []],
+  ['two empty pods', [waits('123'), empty, empty], ['empty-pod zk-1', 'empty-pod zk-2'], []],
   ['an election', [waits('123'), waits('123'), waits('123', 0n)], [], []],
   ['two leaders with peers', [leads('12'), serves('12'), leads('34'), serves('34')], [], []],
   ['a leader that was not read', [serves('123'), serves('123'), crashes], [], []],

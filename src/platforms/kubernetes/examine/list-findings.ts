@@ -68,6 +68,7 @@ const order: readonly ListFault['code'][] = [
   'stale-list',
   'not-in-list',
   'stays-observer',
+  'empty-pod',
 ];
 
 export function listFindings(facts: ListFacts): readonly MemberFinding[] {
@@ -112,7 +113,7 @@ export function withoutListEffects(
     const fault = faults.find((one) => one.host === host);
     if (fault === undefined) return true;
     // A pod can also be down for a reason of its own.
-    const isExplained = fault.log.length > 0 || fault.code === 'entry-without-pod';
+    const isExplained = fault.log.length > 0 || ['entry-without-pod', 'empty-pod'].includes(fault.code);
     if (effect === 'cause') return !isExplained || code === 'pod-held';
     return !effectsOnPod.includes(code) && (code !== 'newer-data' || effect !== 'unchecked');
   });
@@ -128,6 +129,8 @@ function seenOf({ view, comparison, pods }: ListFacts, fault: ListFault): string
   switch (fault.code) {
     case 'own-ensemble':
       return `it leads an ensemble of its own, whose server list has only itself, but ${right}. Its clients see other data`;
+    case 'empty-pod':
+      return 'it has come back empty. Its start script needs a quorum to get the server list, and none serves';
     case 'stays-observer':
       return `it is only an observer, so it has no vote: ${right}`;
     case 'stale-list':
@@ -140,6 +143,7 @@ function seenOf({ view, comparison, pods }: ListFacts, fault: ListFault): string
         serves: 'it serves without a vote, and would crash at its next start',
         runs: 'its server has no vote, and does not serve',
         'lacks-own-id': 'it crashes at each start',
+        empty: 'it is new, and has no vote yet',
         down: `no server runs there${cause === null ? '' : ` (${cause.seen})`}. It would have no vote`,
       };
       return `${effects[server]}, because the dynamic list lacks it: ${right}`;
@@ -150,7 +154,7 @@ function seenOf({ view, comparison, pods }: ListFacts, fault: ListFault): string
 function quorumWords({ list, faults }: ListComparison): string {
   const voters = list.entries.filter(({ role }) => role === 'participant');
   const gone = faults.filter((fault) => fault.code === 'entry-without-pod' && voters.includes(fault.entry));
-  return `A quorum needs ${quorumOf(voters.length)} of its ${voters.length} voters, and ${voters.length - gone.length} have a pod`;
+  return `A quorum needs ${quorumOf(voters.length)} of its ${voters.length} voters, and the StatefulSet has ${voters.length - gone.length} of them`;
 }
 
 function wayOf(facts: ListFacts, fault: ListFault): Way {
@@ -209,6 +213,7 @@ function wayOfPod(facts: ListFacts, code: ListFault['code'], name: Address, reco
   const own = pods.find(({ pod }) => pod === name);
   const id = cluster.found.pods.find(({ address }) => address === name)?.id;
   invariant(own !== undefined && id !== undefined, `${name} is a pod of the StatefulSet`);
+  if (own.server === 'empty') return { remedy: 'wait until its start script has added it' };
   // The fault forbids a rebuild, but the new start replaces damaged data too.
   const isDamaged = own.cause !== null && needsRebuild(own.cause);
   if ((own.server === 'down' && !isDamaged) || (code === 'stays-observer' && own.server === 'runs')) {

@@ -9,6 +9,7 @@ import type { ServiceObservation } from '../../../model/server-report.js';
 import { memberOn } from '../../../servers/member/discover/found-member.js';
 import { readServers } from '../../../servers/member/discover/read-servers.js';
 import type { ServerProcess } from '../../../servers/member/discover/server-process.js';
+import { observeHost } from '../../../servers/member/observe-host.js';
 import { versionInName } from '../../../servers/member/zoo-cfg/server-files.js';
 import { withLimit } from '../../../time/limit.js';
 import { type SetView, wantedPods } from '../api/read-set.js';
@@ -75,6 +76,8 @@ async function readLists(
   if (mayCrash && file?.entries.every((entry) => entry.pod !== pod) === true)
     return { ...read, server: 'lacks-own-id' };
   if (process !== null) return { ...read, server: 'runs' };
+  const host = state.kind === 'runs' ? await observeHost({ ...hosts, signal }, pod) : null;
+  if (host?.kind === 'observed' && !host.hasData && host.files === null) return { ...read, server: 'empty' };
   return { ...read, server: 'down', cause: await whyPodIsDown(hosts, view, pod, signal) };
 }
 

@@ -26,8 +26,12 @@ export interface DynamicList {
 /** A pod that the StatefulSet wants. */
 export interface ComparedPod {
   readonly pod: Address;
-  /** `lacks-own-id`: it has ended with "My id … not in the peer list". `down`: no server runs, for any other reason. */
-  readonly server: 'serves' | 'runs' | 'lacks-own-id' | 'down';
+  /**
+   * - `lacks-own-id`: it has ended with "My id … not in the peer list".
+   * - `empty`: the container runs, but has no server, no data and no `zoo.cfg` yet.
+   * - `down`: no server runs, for any other reason.
+   */
+  readonly server: 'serves' | 'runs' | 'lacks-own-id' | 'empty' | 'down';
   /** Null: its container does not run, or it has no such file. */
   readonly file: DynamicList | null;
   /** `/zookeeper/config` of a leader. Null: it does not lead. */
@@ -37,7 +41,7 @@ export interface ComparedPod {
 export type ListFault =
   | { readonly code: 'entry-without-pod'; readonly pod: Address; readonly entry: ListEntry }
   | {
-      readonly code: 'own-ensemble' | 'not-in-list' | 'stays-observer' | 'stale-list';
+      readonly code: 'own-ensemble' | 'not-in-list' | 'stays-observer' | 'stale-list' | 'empty-pod';
       readonly pod: Address;
       readonly compared: ComparedPod;
     };
@@ -90,12 +94,12 @@ export function compareLists(
 ): ListComparison | null {
   const reference = referenceIn(pods);
   if (reference === null) return null;
-  const { list, holder } = reference;
+  const { list } = reference;
   const gone = list.entries
     .filter(({ pod }) => !existing.includes(pod) && pods.every((one) => one.pod !== pod))
     .map((entry): ListFault => ({ code: 'entry-without-pod', pod: entry.pod, entry }));
   const ofPods = pods.flatMap((compared): readonly ListFault[] => {
-    const code = faultOf(compared, list, holder);
+    const code = faultOf(compared, reference);
     return code === null ? [] : [{ code, pod: compared.pod, compared }];
   });
   return { ...reference, faults: [...gone, ...ofPods] };
@@ -126,10 +130,11 @@ function referenceIn(pods: readonly ComparedPod[]): Omit<ListComparison, 'faults
 
 function faultOf(
   { pod, server, file, committed }: ComparedPod,
-  list: DynamicList,
-  holder: Address,
+  { list, holder, isServed }: Omit<ListComparison, 'faults'>,
 ): Exclude<ListFault['code'], 'entry-without-pod'> | null {
   if (committed !== null && pod !== holder) return 'own-ensemble';
+  // With a quorum, its start script adds it.
+  if (server === 'empty' && !isServed) return 'empty-pod';
   const entry = entryOf(list, pod);
   if (entry === undefined) return 'not-in-list';
   if (server === 'lacks-own-id' || (file !== null && describeList(file) !== describeList(list)))
