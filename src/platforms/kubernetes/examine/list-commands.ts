@@ -19,7 +19,7 @@ export function execLine({ kubernetes, found }: SetCluster, pod: Address, ...wor
 }
 
 /** Not each image has `zkCli.sh`, but the class path of the server has that client. */
-export function clientWords(server: JavaProcess, port: number): readonly string[] {
+export function javaClientCommand(server: JavaProcess, port: number): readonly string[] {
   const [java = 'java', ...words] = server.arguments;
   const option = words.findIndex((word) => ['-cp', '-classpath', '--class-path'].includes(word));
   const path = (option < 0 ? variableIn(server.environment, 'CLASSPATH') : words[option + 1]) ?? '';

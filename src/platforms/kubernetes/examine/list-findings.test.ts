@@ -9,7 +9,7 @@ import { memberFinding, type MemberFinding } from '../../../engine/contract/memb
 import { invariant } from '../../../model/invariant.js';
 import { rebuildRemedy } from '../../../servers/member/read-server.js';
 import { type ComparedPod, compareLists, type DynamicList, listOfPods } from '../observe/dynamic-list.js';
-import { clientWords, setAsideScript, writeListScript } from './list-commands.js';
+import { javaClientCommand, setAsideScript, writeListScript } from './list-commands.js';
 import { listFindings, withoutListEffects } from './list-findings.js';
 
 const stored = storedSet();
@@ -233,7 +233,7 @@ test('the printed script keeps the data and the former list, also in a folder wi
 
 test('the client gets a short class path', () => {
   const words = ['/jre/bin/java', '-Dx=1', '-cp', '/zk/lib/a.jar:/zk/lib/b.jar:conf:', 'Main'];
-  expect(clientWords({ ...process, arguments: words, folder: '/zk' }, 2181).slice(0, 4)).toEqual([
+  expect(javaClientCommand({ ...process, arguments: words, folder: '/zk' }, 2181).slice(0, 4)).toEqual([
     '/jre/bin/java',
     '-Xmx64m',
     '-cp',

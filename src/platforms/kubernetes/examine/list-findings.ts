@@ -21,7 +21,7 @@ import { ordinalOf, type SetView } from '../api/read-set.js';
 import type { SetCluster } from '../cluster-file.js';
 import {
   type ComparedPod,
-  describeList,
+  entriesWords,
   entryFor,
   entryLine,
   entryOf,
@@ -29,7 +29,7 @@ import {
   type ListFault,
 } from '../observe/dynamic-list.js';
 import {
-  clientWords,
+  javaClientCommand,
   execLine,
   type JavaProcess,
   secondPodLines,
@@ -122,7 +122,7 @@ export function withoutListEffects(
 function seenOf({ view, comparison, pods }: ListFacts, fault: ListFault): string {
   const { list, holder, isServed } = comparison;
   const named = isServed ? 'the committed server list' : `the newest server list, that of ${holder},`;
-  const right = `${named} is ${describeList(list)}`;
+  const right = `${named} is ${entriesWords(list)}`;
   if (fault.code === 'entry-without-pod')
     return `this pod has gone, because the StatefulSet has replicas: ${view.set.spec.replicas}, but ${right}. ${quorumWords(comparison)}`;
   const { pod, server, file } = fault.compared;
@@ -136,7 +136,7 @@ function seenOf({ view, comparison, pods }: ListFacts, fault: ListFault): string
     case 'stale-list':
       return server === 'lacks-own-id' || file === null
         ? `it crashes, because its own dynamic file lacks it, although ${right}`
-        : `its dynamic file has ${describeList(file)}, but ${right}`;
+        : `its dynamic file has ${entriesWords(file)}, but ${right}`;
     case 'not-in-list': {
       const cause = pods.find((one) => one.pod === pod)?.cause ?? null;
       const effects = {
@@ -182,7 +182,7 @@ type Reconfig = (option: '-add' | '-remove', value: string) => string;
 function reconfigOf({ cluster, comparison: { holder }, pods }: ListFacts): Reconfig | null {
   const process = pods.find(({ pod }) => pod === holder)?.process ?? null;
   if (process === null || cluster.found.servers === null) return null;
-  const client = clientWords(process, cluster.found.servers.clientPort);
+  const client = javaClientCommand(process, cluster.found.servers.clientPort);
   return (option, value) => execLine(cluster, holder, ...client, 'reconfig', option, value);
 }
 

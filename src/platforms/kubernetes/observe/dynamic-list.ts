@@ -137,7 +137,7 @@ function faultOf(
   if (server === 'empty' && !isServed) return 'empty-pod';
   const entry = entryOf(list, pod);
   if (entry === undefined) return 'not-in-list';
-  if (server === 'lacks-own-id' || (file !== null && describeList(file) !== describeList(list)))
+  if (server === 'lacks-own-id' || (file !== null && entriesWords(file) !== entriesWords(list)))
     return 'stale-list';
   return entry.role === 'observer' ? 'stays-observer' : null;
 }
@@ -147,7 +147,7 @@ export function entryOf({ entries }: DynamicList, pod: Address): ListEntry | und
 }
 
 /** Such as `1:zk-0,2:zk-1 (observer)`. */
-export function describeList({ entries }: DynamicList): string {
+export function entriesWords({ entries }: DynamicList): string {
   return entries.map(({ id, pod, role }) => `${id}:${pod}${role === 'observer' ? ' (observer)' : ''}`).join();
 }
 

@@ -1003,7 +1003,8 @@ export const messageTable: readonly (KnownMessage | LogNotice)[] = [
     pattern: /lower 32 bits have rolled over/,
     severity: 'warning',
     cause: 'the counter of transactions is used up, so the leader forces an election',
-    advice: 'check that a new leader serves. If this happens often, find the client that writes so much',
+    advice:
+      'check that a new leader serves. If this happens often, find the client that writes so much with `succession history`',
   },
   // FastLeaderElection.
   {
