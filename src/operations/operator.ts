@@ -11,6 +11,7 @@ import type { Address } from '../model/ensemble.js';
 import type { WriteProbeReading } from '../model/write-probe.js';
 import type { ConfirmedRisk } from '../planner/confirmed-risks.js';
 import type { Finding, Plan } from '../planner/plan.js';
+import type { OfferedOption } from '../engine/contract/host-problem.js';
 import type { OfferedCommand } from '../engine/contract/next-command.js';
 import type { WaitCause } from '../engine/journal/live-state.js';
 
@@ -52,6 +53,10 @@ export interface AnnotatedPlan {
   readonly assumesHealth: boolean;
   /** Why `apply` would not start now, a clause each. Absent without a cluster, or if there is nothing to change. */
   readonly notReady?: readonly string[];
+  /** If there is only one such reason: the one of `notes` that is about it, and what to do. */
+  readonly correction?: { readonly note: string; readonly instruction: string };
+  /** Options of `apply` that `notes` offer under a condition. */
+  readonly offeredOptions?: readonly OfferedOption[];
   /** The commands that bring back the disks which the run will keep, and that free their space. */
   readonly laterCommands?: readonly OfferedCommand[];
   /** The command that saves ZooKeeper's data. Absent without a cluster, or if the run saves them itself. */

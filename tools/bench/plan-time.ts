@@ -42,7 +42,7 @@ async function timePlan(options: readonly string[]): Promise<{ firstMs: number; 
     text += String(chunk);
   });
   await once(child, 'close');
-  if (child.exitCode !== 0 || !text.includes('Proved for')) throw new Error(`${command} printed ${text}`);
+  if (child.exitCode !== 0 || !text.includes('Duration: ')) throw new Error(`${command} printed ${text}`);
   return { firstMs, tookMs: performance.now() - begunMs };
 }
 

@@ -21,7 +21,7 @@ import {
   withNotifyOptions,
   giveUpDiskOption,
 } from '../options/run-options.js';
-import { commandAfterPlan, confirmedCommand } from '../plan/next-command.js';
+import { commandAfterPlan, confirmedCommand, variantsOfApply } from '../plan/next-command.js';
 import { printPlan, showPlan } from '../plan/print-plan.js';
 import { type ConsentOptions, declinedError, promptForConsent } from '../run/consent.js';
 import { interruptsHint } from '../run/interrupts.js';
@@ -113,7 +113,8 @@ export function applyCommand(program: Program): Command {
       if (outcome.kind === 'declined') throw declinedError();
       if ('run' in outcome) return program.end(await printOutcome(context, outcome));
       const { kind, plan, ...about } = outcome;
-      await printPlan(context, plan, { ...about, next: commandAfterPlan(plan, self, true) });
+      const next = commandAfterPlan(plan, self, true);
+      await printPlan(context, plan, { ...about, next, variants: variantsOfApply(about, self) });
       if (kind === 'unreachable') program.end(exitStatus.noSafePlan);
     });
   return withNotifyOptions(command);

@@ -13,7 +13,7 @@ import {
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { clusterOption, inputOf } from '../options/file-options.js';
 import { soakOption } from '../options/run-options.js';
-import { commandAfterPlan, spellOutStatus } from '../plan/next-command.js';
+import { commandAfterPlan, spellOutStatus, variantsOfApply } from '../plan/next-command.js';
 import { printChecklist, printPlan } from '../plan/print-plan.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
 import type { Program } from '../terminal/terminal.js';
@@ -108,7 +108,8 @@ export function planCommand(program: Program): Command {
         command.setOptionValueWithSource('current', addressesIn(plan.from).join(), 'cli');
       spellOutStatus(command, options);
       const shown = options.byHand === undefined || context.output === 'json' ? plan : withTimesByHand(plan);
-      await printPlan(context, shown, { ...about, next: commandAfterPlan(plan, command, hasCluster) });
+      const next = commandAfterPlan(plan, command, hasCluster);
+      await printPlan(context, shown, { ...about, next, variants: variantsOfApply(about, command) });
       if (kind === 'unreachable') program.end(exitStatus.noSafePlan);
     });
 }

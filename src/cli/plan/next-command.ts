@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import { typedCommand } from '../../model/shell-word.js';
 import { formatList } from '../../model/wording.js';
+import type { AnnotatedPlan } from '../../operations/operator.js';
 import { pastedState } from '../../operations/planning/pasted-state.js';
 import { versionsOf } from '../../output/plan/wording.js';
 import type { Consent, Plan } from '../../planner/plan.js';
@@ -34,6 +35,17 @@ export function commandAfterPlan(plan: Plan, command: Command, hasCluster: boole
     purpose: `${goal}, plan it ${prices}${isSurest ? '. Another way can be faster, but the proof is less exact when ids change' : ''}`,
     command: commandLine(command.name(), command, [...consents, ...(isDryRun ? ['--dry-run'] : [])]),
   };
+}
+
+/** `apply` with each option that a warning offers, so that the operator need not put the command together. */
+export function variantsOfApply(
+  { offeredOptions = [] }: Pick<AnnotatedPlan, 'offeredOptions'>,
+  command: Command,
+): readonly OfferedCommand[] {
+  return offeredOptions.map(({ purpose, flag }) => ({
+    purpose,
+    command: commandLine('apply', command, [flag]),
+  }));
 }
 
 /** Replaces Exhibitor's status in `--current` by options that say the same, for the next command. */

@@ -17,10 +17,7 @@ import type { CommandContext } from '../terminal/terminal.js';
 export async function printPlan(
   context: CommandContext,
   plan: Plan,
-  about: Pick<
-    SummaryContext,
-    'notes' | 'next' | 'assumesHealth' | 'notReady' | 'laterCommands' | 'agentCount'
-  >,
+  about: Omit<SummaryContext, 'measured' | 'columns'>,
 ): Promise<void> {
   const measured = context.output === 'json' ? null : await measuredTimes(context.home, plan);
   const obstacles = (about.notReady ?? []).map((obstacle) => `Not ready: ${obstacle}`);
@@ -49,7 +46,10 @@ export function printChecklist(
 export async function showPlan(
   context: CommandContext,
   plan: Plan,
-  about: Pick<SummaryContext, 'assumesHealth' | 'notReady' | 'laterCommands' | 'agentCount'> & {
+  about: Pick<
+    SummaryContext,
+    'assumesHealth' | 'notReady' | 'correction' | 'laterCommands' | 'agentCount'
+  > & {
     readonly notes: readonly string[];
   },
 ): Promise<void> {

@@ -1,9 +1,15 @@
 // What is wrong on a host, and what follows from that for a run.
 
+import { formatList } from '../../model/wording.js';
 import type { Failure } from './failure.js';
 import { type RemainingDefect, type MemberFinding } from './member-checks.js';
 import type { CheckCode } from './check-codes.js';
 import { unreadRemedy } from './verdict.js';
+
+export interface OfferedOption {
+  readonly flag: string;
+  readonly purpose: string;
+}
 
 /** One thing that the operator must correct before the run, or should know. */
 export interface HostProblem {
@@ -26,6 +32,8 @@ export interface HostProblem {
   readonly remedy: string;
   /** For a hint: commands that work after the run. */
   readonly laterCommands?: Failure['commands'];
+  /** For a hint: the option of `apply` that `remedy` offers, and the words that say when it is right. */
+  readonly option?: OfferedOption;
   /** For a hint: the defects that the plan neither repairs nor depends on. */
   readonly defects?: readonly RemainingDefect[];
 }
@@ -53,6 +61,19 @@ export function defectProblem({ code, host, seen, remedy }: MemberFinding): Host
 /** A script could not read on `host` what a step needs. */
 export function notReadProblem(host: string, reason: string): HostProblem {
   return { ...hostProblem(host, reason, unreadRemedy), code: 'not-read' };
+}
+
+/** One problem for all hosts that have the same. */
+export function sharedOnce(problems: readonly HostProblem[]): readonly HostProblem[] {
+  const groups = Map.groupBy(problems, ({ opening, seen, remedy }) =>
+    JSON.stringify([opening, seen, remedy]),
+  );
+  return [...groups.values()].flatMap((group) => {
+    const hosts = [...new Set(group.map(({ host }) => host))];
+    return group
+      .slice(0, 1)
+      .map((first) => (hosts.length > 1 ? { opening: `Each of ${formatList(hosts)}`, ...first } : first));
+  });
 }
 
 /** A hint as a note of a plan. */

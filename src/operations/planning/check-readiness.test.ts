@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
-import { ensembleHint, hintNote, hostHint, notReady } from '../../engine/contract/host-problem.js';
-import { sharedOnce, withConflicts } from './check-readiness.js';
+import {
+  ensembleHint,
+  hintNote,
+  hostHint,
+  notReady,
+  sharedOnce,
+} from '../../engine/contract/host-problem.js';
+import { withConflicts } from './check-readiness.js';
 
 test('a warning that hosts share stands once', () => {
   const hints = [

@@ -1,7 +1,12 @@
 // Finds out whether `apply` would start a plan now, with the checks that `apply` itself makes. Read-only.
 
 import type { Failure } from '../../engine/contract/failure.js';
-import { type HostProblem, hintNote, remainingDefects } from '../../engine/contract/host-problem.js';
+import {
+  type HostProblem,
+  hintNote,
+  remainingDefects,
+  sharedOnce,
+} from '../../engine/contract/host-problem.js';
 import type { MemberFinding } from '../../engine/contract/member-checks.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import type { Platform } from '../../engine/contract/platform.js';
@@ -18,7 +23,6 @@ import {
   snapshotFor,
 } from '../../engine/observe/preflight.js';
 import { idOf } from '../../model/ensemble.js';
-import { formatList } from '../../model/wording.js';
 import type { ReleaseReview } from '../../planner/findings/release-change-findings.js';
 import { instructionsText } from '../../output/status/failure-text.js';
 import type { Plan } from '../../planner/plan.js';
@@ -53,7 +57,7 @@ interface PlanReadiness {
   /** Remedies and hints, a sentence each. */
   readonly notes: readonly string[];
   readonly laterCommands: readonly OfferedCommand[];
-  readonly services: Pick<AnnotatedPlan, 'agentCount'>;
+  readonly remarks: Pick<AnnotatedPlan, 'agentCount' | 'correction' | 'offeredOptions'>;
   readonly findings: readonly MemberFinding[];
   /** Undefined: the plan brings no change of ZooKeeper. */
   readonly releases: ReleaseReview | undefined;
@@ -100,10 +104,16 @@ export async function checkReadiness(
             )) ?? (await taskObstacle(tasks, file, signal)),
         )
       : null;
+  const correction = onlyCorrection(faults, failure);
+  const offeredOptions = [...new Set(hints.flatMap(({ option }) => option ?? []))];
   return {
     findings,
     releases,
-    services: agentCount === null ? {} : { agentCount },
+    remarks: {
+      ...(agentCount !== null && { agentCount }),
+      ...(correction !== null && { correction }),
+      ...(offeredOptions.length > 0 && { offeredOptions }),
+    },
     laterCommands: hints.flatMap(({ laterCommands = [] }) => laterCommands),
     refusal: kind === 'not-ready' ? withConflicts(notReadyForPlan(readiness), releases) : null,
     hostCheck:
@@ -132,19 +142,6 @@ export function withConflicts(refusal: Failure, releases: ReleaseReview | undefi
   };
 }
 
-/** One problem for all hosts that have the same. */
-export function sharedOnce(problems: readonly HostProblem[]): readonly HostProblem[] {
-  const groups = Map.groupBy(problems, ({ opening, seen, remedy }) =>
-    JSON.stringify([opening, seen, remedy]),
-  );
-  return [...groups.values()].flatMap((group) => {
-    const hosts = [...new Set(group.map(({ host }) => host))];
-    return group
-      .slice(0, 1)
-      .map((first) => (hosts.length > 1 ? { opening: `Each of ${formatList(hosts)}`, ...first } : first));
-  });
-}
-
 /** The active agents that the cluster file selects. Null: not read. Only a sentence needs it, so it waits for no dead master. */
 async function countAgents({ agents }: LiveCluster, plan: Plan, stop: AbortSignal): Promise<number | null> {
   if (agents === null || plan.down.length > 0) return null;
@@ -154,6 +151,16 @@ async function countAgents({ agents }: LiveCluster, plan: Plan, stop: AbortSigna
 
 /** The part of a failure that a plan shows. */
 type Obstacle = Pick<Failure, 'message' | 'next'> & Partial<Pick<Failure, 'code' | 'seen'>>;
+
+/** Null if nothing is in the way, or several things are. */
+function onlyCorrection(
+  [fault, ...others]: readonly HostProblem[],
+  failure: Obstacle | null,
+): NonNullable<AnnotatedPlan['correction']> | null {
+  if (failure !== null) return { note: failureNote(failure), instruction: failureNote(failure) };
+  if (fault === undefined || others.length > 0) return null;
+  return { note: faultNote(fault), instruction: `Before apply, ${fault.remedy}.` };
+}
 
 function faultNote({ host, opening = host, seen, remedy }: HostProblem): string {
   return `${opening} is not ready: ${seen}. Before apply, ${remedy}.`;

@@ -179,7 +179,7 @@ async function planChecked(
     assumesHealth,
     notReady: readiness.obstacles,
     laterCommands: readiness.laterCommands,
-    ...readiness.services,
+    ...readiness.remarks,
   };
   return { planned, snapshot, hostCheck: readiness.hostCheck };
 }

@@ -35,7 +35,8 @@ test('two small trees give the same plan, with the usual times', () => {
 
 test('without a reported size, the plan says what it assumes', () => {
   const plan = withObservedSize(assumed, reports(null, null, 0), undefined);
-  expect(summaryLines(plan, plainPalette).join(' ')).toContain('assume at most 10,000 znodes');
+  const text = summaryLines({ ...plan, cluster: 'west' }, plainPalette).join(' ');
+  expect(text).toContain('assume at most 10,000 znodes');
 });
 
 test('elections that were measured on a small tree do not count for a large one', () => {

@@ -101,7 +101,7 @@ export async function reviewChange(
     ...observerNotes(observers, cluster.hosts.listed),
     ...unmonitoredWords([...(snapshot?.services.values() ?? [])]),
   ]);
-  const { assumesHealth, notReady = [], laterCommands = [], agentCount } = planned;
+  const { assumesHealth, notReady = [], laterCommands = [], agentCount, correction } = planned;
   const review = {
     cluster: cluster.name,
     plan,
@@ -110,6 +110,7 @@ export async function reviewChange(
     notReady,
     laterCommands,
     ...(agentCount !== undefined && { agentCount }),
+    ...(correction !== undefined && { correction }),
     risks: confirmedRisks(plan),
   };
   return { kind: 'ready', review, file, cluster, observers, snapshot, hostCheck };
@@ -159,7 +160,7 @@ async function provedPlan(
       notes: [...notes, ...readiness.notes],
       notReady: readiness.obstacles,
       laterCommands: readiness.laterCommands,
-      ...readiness.services,
+      ...readiness.remarks,
     },
     snapshot,
     hostCheck: readiness.hostCheck,

@@ -27,10 +27,9 @@ export function agentSentences(plan: Plan, extent: 'short' | 'full', count?: num
     rounds === 0
       ? 'Agents: none restarts.'
       : `Agents: ${restart}. Tasks survive that only if their framework checkpoints.`,
-    hasNewLeader && 'Agents have 10 min to register with each new Mesos leader.',
     hasNewLeader &&
       extent === 'full' &&
-      'After that, Mesos reports them as lost, and frameworks such as Marathon can replace or end their tasks.',
+      'Agents have 10 min to register with each new Mesos leader. After that, Mesos reports them as lost, and frameworks such as Marathon can replace or end their tasks.',
   ]);
   return [sentences.join(' ')];
 }

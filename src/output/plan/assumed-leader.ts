@@ -17,5 +17,5 @@ export function assumedLeaderSentences(plan: Plan): readonly string[] {
   const leader = assumedLeaderOf(plan);
   return leader === null
     ? []
-    : [`Assumes that ${leader} leads. Another leader can change the order: name it with --leader.`];
+    : [`The plan assumes that ${leader} leads. Another leader can change the order: name it with --leader.`];
 }

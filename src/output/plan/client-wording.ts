@@ -39,17 +39,20 @@ function disconnectionsOf({ stages }: Plan): Disconnections {
 }
 
 function formerAddressWords(plan: Plan): string {
-  return replacesPods(plan) ? ', or much longer if it tries the former address of a pod' : '';
+  return replacesPods(plan) ? ', or much longer if one tries the former address of a pod' : '';
 }
 
-/** An item of the summary. Empty if no client loses its connection. */
-export function disconnectionSentences(plan: Plan): readonly string[] {
+/** A figure of a plan. Empty if no client loses its connection. */
+export function disconnectionSentences(plan: Plan, extent: 'short' | 'full'): readonly string[] {
   const count = disconnectionsOf(plan);
-  return count.most === 0
-    ? []
-    : [
-        `Clients: each is disconnected ${timesWords(count)}, ${aboutTime(applicationGapsMs(plan))} in all${formerAddressWords(plan)}; Curator’s recipes give up their leadership`,
-      ];
+  if (count.most === 0) return [];
+  const time = aboutTime(applicationGapsMs(plan));
+  const inAll = plan.expected.elections > 1 ? ' in all' : '';
+  return [
+    extent === 'short'
+      ? `Clients: disconnected for ${time}${inAll}${formerAddressWords(plan)}`
+      : `Clients: each is disconnected ${timesWords(count)}, ${time} in all${formerAddressWords(plan)}; Curator’s recipes give up their leadership`,
+  ];
 }
 
 /** For a plan with a handover. Empty for other plans. `short` leaves out the connection string. */

@@ -19,7 +19,7 @@ export function shortTimeSentences(plan: Plan): readonly string[] {
   if (first === undefined) return [];
   const what = isIpAddress(first.member) ? 'address' : 'name';
   return [
-    `One member short: ${aboutTime(Math.max(...times))}${others.length > 0 ? ' for each move' : ''}, and as long as you or moveHook take to move the ${what}. The run says when`,
+    `One member is missing for ${aboutTime(Math.max(...times))}${others.length > 0 ? ' in each move' : ''}, and as long as you or moveHook take to move the ${what}. The run says when to move it.`,
   ];
 }
 

@@ -3,10 +3,11 @@
 import { upgradeWarnings } from '../../planner/findings/release-change-findings.js';
 import type { Plan } from '../../planner/plan.js';
 import { documentText } from '../text/document-text.js';
-import { list, paragraph, section, verbatim } from '../text/document.js';
+import { type Block, list, paragraph, section, verbatim } from '../text/document.js';
 import { plainPalette, type Palette } from '../text/palette.js';
 import { assumedLeaderSentences } from './assumed-leader.js';
-import { clientsSection } from './client-wording.js';
+import { clientsSection, handoverBlocks } from './client-wording.js';
+import { fullFigures } from './figures.js';
 import { findingList, findingsSection } from './findings.js';
 import {
   alternativesSection,
@@ -19,8 +20,10 @@ import {
 } from './plan-sections.js';
 import { waysSection } from './refusal.js';
 import { shortcutsSection } from './shortcut-wording.js';
-import { plannedBlocks, type SummaryContext } from './summary.js';
+import { settingsTable, stageTable } from './stage-table.js';
+import type { SummaryContext } from './summary.js';
 import { sourceWords, timetable } from './timetable.js';
+import { verdictBlocks } from './verdict-blocks.js';
 import { headline, isExplored, proofWords, settingWords, wipeSentences } from './wording.js';
 import { sizeSentence } from './size-wording.js';
 
@@ -36,7 +39,7 @@ export function planText(plan: Plan, palette: Palette = plainPalette, about: Sum
       ...section(
         'About this plan',
         list([
-          ...notes,
+          ...notes.filter((note) => note !== about.correction?.note),
           ...wipeSentences(plan),
           settingWords(plan),
           ...assumedLeaderSentences(plan),
@@ -55,8 +58,19 @@ export function planText(plan: Plan, palette: Palette = plainPalette, about: Sum
       ...waysSection(plan),
       ...alternativesSection(plan),
       ...findingsSection({ findings: plan.findings.filter((one) => !first.includes(one)) }),
-      ...(next === null ? [] : section(next.purpose, verbatim([next.command]))),
+      ...[...(about.variants ?? []), ...(next === null ? [] : [next])].flatMap(({ purpose, command }) =>
+        section(purpose, verbatim([command])),
+      ),
     ],
   };
   return documentText(document, palette, columns);
+}
+
+function plannedBlocks(plan: Plan, about: SummaryContext): readonly Block[] {
+  return [
+    ...verdictBlocks(plan, about, 'full'),
+    ...handoverBlocks(plan),
+    settingsTable(plan) ?? stageTable(plan),
+    list(fullFigures(plan, about)),
+  ];
 }

@@ -137,22 +137,27 @@ test('a plan that was proved without faults promises nothing about a failure', (
   };
   const text = (faults: number): string =>
     summaryLines(planFor({ ...request, faults }), plainPalette, { columns: 80 }).join('\n');
-  expect(text(0)).toMatch(/^Safe only if nothing fails.*\nProved only without faults: .* lost writes/);
-  expect(text(1)).toMatch(/^Safe: .*\nProved for 1 fault .* no step provokes a known loss/);
+  expect(text(0)).toMatch(/^Safe only if nothing fails.*\n[^]*The proof allows no fault: .* lost writes/);
+  expect(text(1)).toMatch(/^Safe: .*\n[^]*ZooKeeper 3.4.8 has a bug: a crash can lose writes/);
 });
 
 test.each([
-  ['3.4.6', '3.4.6', 'A crash still can, by a bug of ZooKeeper 3.4.6'],
-  ['3.4.10', '3.4.10', 'all servers stop, because ZooKeeper 3.4.10'],
-  ['3.8.6', '3.9.4', 'A crash still can, by a bug of ZooKeeper 3.8.6'],
-  ['3.9.3', '3.9.3', 'but ZooKeeper 3.9.3 can lose writes'],
-  ['3.9.4', '3.9.4', 'no acknowledged write is lost'],
+  ['3.4.6', '3.4.6', /ZooKeeper 3.4.6 has a bug: a crash|A crash still can, by a bug of ZooKeeper 3.4.6/],
+  ['3.4.10', '3.4.10', /all servers stop, because ZooKeeper 3.4.10/],
+  ['3.8.6', '3.9.4', /ZooKeeper 3.8.6 has a bug: a crash|A crash still can, by a bug of ZooKeeper 3.8.6/],
+  ['3.9.3', '3.9.3', /but ZooKeeper 3.9.3 can lose writes/],
+  ['3.9.4', '3.9.4', /no acknowledged write is lost/i],
 ])('a plan from %s to %s claims only what holds there', (from, to, claim) => {
   const restart = { kind: 'restart', members: [], work: {} } as const;
   const plan = planFor({ ...upgradeRequest(from, to), ...(from === to && { change: restart }) });
-  const text = summaryLines(plan, plainPalette, { columns: 200 }).join('\n');
-  expect(text).toContain(claim);
-  expect(text.includes('no acknowledged write is lost')).toBe(from === '3.9.4');
+  const about = { columns: 200 };
+  for (const text of [
+    summaryLines(plan, plainPalette, about).join('\n'),
+    planText(plan, plainPalette, about),
+  ]) {
+    expect(text).toMatch(claim);
+    expect(/no acknowledged write is lost/i.test(text)).toBe(from === '3.9.4');
+  }
 });
 
 test('a plan for members that do not respond is not called safe', () => {
@@ -205,7 +210,7 @@ describe.each(Object.entries(requests))('the plan %s', (name, request) => {
   });
 });
 
-test('the summary of any plan for nine members fits, with any number of warnings and events', async () => {
+test('any refusal for nine members fits, and a plan grows only by its warnings, none of which is left out', async () => {
   const planned = planFor(requests['plain-names'] ?? raise('no request'));
   const refused = planFor(requests['refuted-under-two-faults'] ?? raise('no request'));
   const sentence = fc.string({
@@ -235,7 +240,12 @@ test('the summary of any plan for nine members fits, with any number of warnings
         const any = { ...plan, ...changes, proof: { ...plan.proof, counterexample } };
         const next = { purpose: 'Run it', command: 'succession apply' };
         const lines = summaryLines(any, plainPalette, { columns: 80, notes, next });
-        expect(lines.length).toBeLessThanOrEqual(summaryLimit);
+        const bare = summaryLines({ ...any, findings: [] }, plainPalette, { columns: 80, next });
+        expect((plan === planned ? bare : lines).length).toBeLessThanOrEqual(summaryLimit);
+        const warnings = any.findings.filter(({ severity }) => severity === 'warning');
+        const shown = plan === planned ? [...notes, ...warnings.map(({ message }) => message)] : [];
+        const squeezed = (text: string): string => text.replaceAll(/\s/g, '');
+        expect(shown.filter((one) => !squeezed(lines.join('')).includes(squeezed(one)))).toEqual([]);
         expect(lines.at(-1)).toContain('succession apply');
       },
     ),
@@ -248,7 +258,7 @@ test('the summary names unpublished facts about DC/OS Enterprise, and how to che
   const plan = planFor(request);
   const findings = [...plan.findings, { ...fact, rule: 'enterprise-inferred' } as const];
   const lines = summaryLines({ ...plan, findings }, plainPalette, { columns: 200 });
-  expect(lines.at(-1)).toMatch(/1 unpublished fact .*--details/);
+  expect(lines.join('\n')).toMatch(/1 unpublished fact .*--details/);
 });
 
 function raise(message: string): never {
@@ -296,7 +306,7 @@ test('the summary and the change request name the outgoing members in the order 
 test('restarts are listed in the order of their steps', () => {
   const change = { kind: 'restart', members: [], work: {} } as const;
   expect(summaryOf({ ...threeMasters, leader: '10.0.0.1', change })).toMatch(
-    / and 10\.0\.0\.1, in this order/,
+    /^Order: \S+, \S+, 10\.0\.0\.1$/m,
   );
 });
 
@@ -330,6 +340,45 @@ test('the wipe of a host that stays is in the headline and in a warning', () => 
 
 test('only a leader that nobody has named is called an assumption', () => {
   const change = edits({ rebuild: ['10.0.0.1'] });
-  expect(summaryOf({ ...threeMasters, change, leader: null })).toContain('Assumes that 10.0.0.3 leads');
-  expect(summaryOf({ ...threeMasters, change, leader: '10.0.0.3' })).not.toContain('Assumes that');
+  expect(summaryOf({ ...threeMasters, change, leader: null })).toContain('Leader: assumed to be 10.0.0.3');
+  expect(summaryOf({ ...threeMasters, change, leader: '10.0.0.3' })).not.toContain('Leader:');
+});
+
+test('the only obstacle stands once, with its correction below it, and each command is whole', () => {
+  const note = 'zk-4 is not ready: it has no Java. Before apply, install one.';
+  const about = {
+    notes: ['zk-1 has little room.', note],
+    notReady: ['zk-4: it has no Java'],
+    correction: { note, instruction: 'Before apply, install one.' },
+    variants: [{ purpose: 'If nothing has changed', command: 'succession apply --restart --keep-pods' }],
+    next: { purpose: 'Run it', command: 'succession apply --restart' },
+  };
+  const plan = planFor(requests['plain-names'] ?? raise('no request'));
+  for (const text of [
+    summaryLines(plan, plainPalette, about).join('\n'),
+    planText(plan, plainPalette, about),
+  ]) {
+    expect(text).toMatch(/^Not ready: zk-4: it has no Java\nBefore apply, install one\.\n/);
+    expect(text.match(/no Java/g)).toHaveLength(1);
+    expect(text).toMatch(/little room[^]*If nothing has changed:?\n.* --keep-pods\n[^]*--restart\n?$/);
+  }
+});
+
+test('what is true of each run is only in --details', () => {
+  const plain = planFor(requests['with-an-observer'] ?? raise('no request'));
+  const dcos = planFor(requests['two-of-five-gone'] ?? raise('no request'));
+  for (const [plan, words] of [
+    [
+      plain,
+      ['Curator', '1 to 3 times', '1 election', '6 steps in 2', '10,000 znodes', 'stay, with', '--move'],
+    ],
+    [dcos, ['--no-shortcuts', '10 min to register']],
+  ] as const) {
+    const about = { columns: 1000 };
+    const [short, full] = [
+      summaryLines(plan, plainPalette, about).join('\n'),
+      planText(plan, plainPalette, about),
+    ];
+    expect(words.filter((word) => short.includes(word) || !full.includes(word))).toEqual([]);
+  }
 });

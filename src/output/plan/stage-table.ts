@@ -2,29 +2,54 @@
 
 import { missingFrom } from '../../model/change.js';
 import { type Address, addressesIn, idOf } from '../../model/ensemble.js';
+import { invariant } from '../../model/invariant.js';
 import { formatList } from '../../model/wording.js';
 import type { Plan, Stage } from '../../planner/plan.js';
 import { isRequestedFullStop } from '../../planner/stage-state.js';
 import { stageChange } from '../../planner/wording.js';
-import { factsOf, type KeptPods } from '../../planner/work/rolling.js';
-import { emptyHostsOf, rollingWorkOf, stageOf } from '../../planner/work/stage-work.js';
+import { factsOf } from '../../planner/work/rolling.js';
+import {
+  emptyHostsOf,
+  newConfigurationOf,
+  type RollingWork,
+  rollingWorkOf,
+  stageOf,
+} from '../../planner/work/stage-work.js';
 import { type Block, span, table } from '../text/document.js';
 
-/** One row for each stage, and one for the members that stay. Stages after `maxRows` share one row. */
-export function stageTable(plan: Plan, head: string = 'change', maxRows: number = Infinity): Block {
+/** One row for each stage. `full` has one for the members that stay. Stages after `maxRows` share one row. */
+export function stageTable(plan: Plan, extent: 'short' | 'full' = 'full', maxRows: number = Infinity): Block {
   const { stages } = plan;
   const shown = stages.length > maxRows ? stages.slice(0, maxRows - 1) : stages;
   const more = stages.slice(shown.length);
-  const staying = stages.length < maxRows ? untouched(plan) : [];
+  const staying = extent === 'full' ? untouched(plan) : [];
   const stay = `${formatList(staying)} ${staying.length === 1 ? 'stays, with its id' : 'stay, with their ids'} and data`;
   return table(
-    ['stage', head],
+    ['stage', 'change'],
     [
       ...shown.map((stage) => [String(stage.number), stageWords(plan, stage)]),
       ...(more.length > 0 ? [['…', laterWords(more)]] : []),
       ...(staying.length > 0 ? [['-', span('dim', stay)]] : []),
     ],
   );
+}
+
+/** In place of a table with one row. For restarts, the first line of the plan lacks only their order. */
+export function onlyStageLine(plan: Plan): string {
+  const [stage] = plan.stages;
+  invariant(stage !== undefined, 'the plan has a stage');
+  const work = rollingWorkOf(stage);
+  return work === null || work.servers.length < 2 || stage.fullStop
+    ? `Change: ${stageWords(plan, stage)}`
+    : `Order: ${inOrder(stage, work).join(', ')}${keptPodWords(work)}`;
+}
+
+/** The settings of a new configuration. All members restart then, so the table of stages would say nothing. */
+export function settingsTable({ stages }: Plan, most: number = Infinity): Block | null {
+  const changes = stages.flatMap((stage) => newConfigurationOf(stage)?.changes ?? []);
+  const rows = changes.slice(0, most).map(({ key, before, after }) => [key, before, span('strong', after)]);
+  const more = changes.length > most ? [['…', `${changes.length - most} more: add --details`, '']] : [];
+  return changes.length === 0 ? null : table(['setting', 'now', 'after'], [...rows, ...more]);
 }
 
 /** For replacements, the order of the outgoing members is what the reader must know. */
@@ -41,8 +66,16 @@ function untouched({ from, to, stages }: Plan): readonly Address[] {
   );
 }
 
-function keptPodWords(kept: KeptPods): string {
-  const except = kept.kind === 'all' ? [] : kept.except;
+/** Observers have no steps. They restart after the members. */
+function inOrder({ steps }: Stage, { servers }: RollingWork): readonly Address[] {
+  return [
+    ...new Set([...steps.map(({ host }) => host).filter((host) => servers.includes(host)), ...servers]),
+  ];
+}
+
+function keptPodWords({ how }: RollingWork): string {
+  if (how.kind !== 'container') return '';
+  const except = how.kept.kind === 'all' ? [] : how.kept.except;
   return except.length === 0
     ? '; only the containers, so the pods keep their addresses'
     : `; a new pod only for ${formatList(except)}`;
@@ -51,15 +84,12 @@ function keptPodWords(kept: KeptPods): string {
 function stageWords({ from, stages }: Plan, stage: Stage): string {
   const work = rollingWorkOf(stage);
   if (work !== null) {
-    const inSteps = stage.steps.map(({ host }) => host).filter((host) => work.servers.includes(host));
-    // Observers have no steps. They restart after the members.
-    const servers = [...new Set([...inSteps, ...work.servers])];
+    const servers = inOrder(stage, work);
     const words = stageChange(stageOf(stage, { ...work, servers }));
     const { versions } = factsOf(work.how);
-    const inPods = work.how.kind === 'container' ? keptPodWords(work.how.kept) : '';
     if (isRequestedFullStop(stage)) return `${words}: all stop before the first one starts`;
     const isListed = versions === null || versions.from === versions.to;
-    return `${words}${isListed ? '' : `: ${formatList(servers)}`}${servers.length > 1 && !stage.fullStop ? ', in this order' : ''}${inPods}`;
+    return `${words}${isListed ? '' : `: ${formatList(servers)}`}${servers.length > 1 && !stage.fullStop ? ', in this order' : ''}${keptPodWords(work)}`;
   }
   const later = stages.filter(({ number }) => number > stage.number);
   const returns = missingFrom(stage.ensemble, stage.from).flatMap((address) => {

@@ -1,33 +1,23 @@
-// A plan on one screen: verdict, change, cost, warnings and the next command.
+// The short plan: verdict, warnings, change, figures and the next command. What is true of every run is in plan-document.ts.
 
 import type { OfferedCommand } from '../../engine/contract/next-command.js';
-import { countWords, secondsWords } from '../../model/wording.js';
+import { countWords } from '../../model/wording.js';
+import { handoverRules } from '../../planner/client-impact.js';
 import { confirmedRisks } from '../../planner/confirmed-risks.js';
 import { upgradeWarnings } from '../../planner/findings/release-change-findings.js';
-import type { Plan, Step } from '../../planner/plan.js';
+import type { Plan } from '../../planner/plan.js';
 import { blocksText } from '../text/document-text.js';
-import { type Block, type Inline, list, paragraph, type Span, span, table } from '../text/document.js';
+import { type Block, type Inline, list, paragraph, span } from '../text/document.js';
 import type { Palette } from '../text/palette.js';
 import { textColumns } from '../text/wrapped.js';
-import { agentSentences } from './agent-wording.js';
-import { disconnectionSentences, handoverBlocks } from './client-wording.js';
+import { handoverBlocks } from './client-wording.js';
 import { confirmedRiskText } from './confirmed-risk-text.js';
-import { refusedNote } from '../../planner/wording.js';
-import { stepsByTolerance } from './step-tolerance.js';
-import { namedSteps } from './step-wording.js';
-import { failedElectionSentences, longestWriteGapNote, mesosSentences, soakNote } from './time-wording.js';
+import { shortFigures } from './figures.js';
 import { refusalBlocks, remediesOf } from './refusal.js';
-import { aboutTime, type MeasuredTimes, timetable } from './timetable.js';
-import { assumedLeaderOf, assumedLeaderSentences } from './assumed-leader.js';
-import { stageTable } from './stage-table.js';
-import { changeWords, faultWords, wipeSentences } from './wording.js';
-import { newConfigurationOf } from '../../planner/work/stage-work.js';
-import { shortcutSentences } from './shortcut-wording.js';
-import { sizeNote } from './size-wording.js';
-import { shortTimeSentences } from './move-wording.js';
-import { hazardIn, hazardWords, isSeries } from '../../model/releases.js';
-import { hazardOfFullStops, releasesInPlan } from '../../planner/stage-releases.js';
-import { handoverRules } from '../../planner/client-impact.js';
+import { onlyStageLine, settingsTable, stageTable } from './stage-table.js';
+import type { MeasuredTimes } from './timetable.js';
+import { verdictBlocks } from './verdict-blocks.js';
+import { wipeSentences } from './wording.js';
 
 export interface SummaryContext {
   readonly measured?: MeasuredTimes | null;
@@ -37,57 +27,81 @@ export interface SummaryContext {
   readonly assumesHealth?: boolean;
   /** Why `apply` would not start now. */
   readonly notReady?: readonly string[];
+  /** If there is only one such reason: the one of `notes` that is about it, and what to do. */
+  readonly correction?: { readonly note: string; readonly instruction: string };
   /** The commands that bring back the disks which the run will keep, and that free their space. */
   readonly laterCommands?: readonly OfferedCommand[];
   /** DC/OS: how many agents an update of the agents restarts. Absent if they were not read. */
   readonly agentCount?: number;
   readonly next?: OfferedCommand | null;
+  /** `next` with an option that a warning offers. Each purpose is the condition for that option. */
+  readonly variants?: readonly OfferedCommand[];
   /** Width of the window. */
   readonly columns?: number;
 }
 
-/** A summary has no more lines. Only its command and a connection string, which people copy, can be wider than the window. */
+/** A refusal has no more lines, and a plan for up to nine members has none besides its warnings. */
 export const summaryLimit = 25;
 
 /** A table has no more rows. */
 const maxRows = 9;
 
-/** The summary of any plan for up to nine members, in at most `summaryLimit` lines besides the commands for kept disks. An upgrade, and a plan with several faults, show all warnings. */
+type Text = (...blocks: readonly Block[]) => readonly string[];
+
+/** Only commands and a connection string, which people copy, can be wider than the window. */
 export function summaryLines(plan: Plan, palette: Palette, about: SummaryContext = {}): readonly string[] {
-  const { notes = [], notReady = [], next = null, columns = textColumns } = about;
-  const text = (...blocks: readonly Block[]): readonly string[] => blocksText(blocks, '', palette, columns);
-  const purpose = `${next?.purpose}${notReady.length > 0 ? ' when all is ready' : ''}:`;
-  const later = (about.laterCommands ?? []).flatMap((one) => [
-    ...text(paragraph(`${one.purpose}:`)),
-    `  ${one.command}`,
-  ]);
-  const end = next === null ? [] : ['', ...text(paragraph(purpose)), `  ${next.command}`];
-  const isPlanned = plan.stages.length > 0;
-  const remarks = isPlanned ? [...warningsOf(plan), ...assumedLeaderSentences(plan)] : [];
-  const items = [
-    ...[...notes.map(warning), ...remarks].map((item) => list([item])),
-    ...(isPlanned ? [] : remediesOf(plan)),
-  ].map((block) => text(block));
-  const top = isPlanned
-    ? shortest(
-        (rows) => text(...plannedBlocks(plan, about, Math.min(rows, maxRows))),
-        summaryLimit - end.length - Math.min(items.length, 1),
-      )
-    : shortest(
-        (events) => text(...refusalBlocks(plan, events)),
-        summaryLimit - end.length - Math.min(items.flat().length, leastHelp),
-      );
-  const first = upgradeWarnings(plan).map(({ rule, message, remedy }) =>
-    warning(rule === 'upgrade-notes' ? `${message} ${remedy}` : message),
+  const { notReady = [], next = null, laterCommands = [], variants = [], columns = textColumns } = about;
+  const text: Text = (...blocks) => blocksText(blocks, '', palette, columns);
+  const when = notReady.length > 0 ? ' when all is ready' : '';
+  const commands = [
+    ...laterCommands,
+    ...variants,
+    ...(next === null ? [] : [{ ...next, purpose: `${next.purpose}${when}` }]),
+  ].flatMap(({ purpose, command }) => [...text(paragraph(`${purpose}:`)), `  ${command}`]);
+  const end = commands.length === 0 ? [] : ['', ...commands];
+  return plan.stages.length > 0
+    ? [...plannedLines(plan, about, text), ...end]
+    : [...refusalLines(plan, about, text, summaryLimit - end.length), ...end];
+}
+
+function plannedLines(plan: Plan, about: SummaryContext, text: Text): readonly string[] {
+  const { notes = [], correction } = about;
+  const ofUpgrade = upgradeWarnings(plan).map(({ rule, message, remedy }) =>
+    rule === 'upgrade-notes' ? `${message} ${remedy}` : message,
   );
-  const room = first.length > 0 || notReady.length > 1 ? Infinity : summaryLimit - top.length - end.length;
-  return [...top, ...text(list(first)), ...fitting(items, room), ...later, ...end];
+  const ofHosts = notes.filter((note) => note !== correction?.note);
+  const warnings = new Set([...ofUpgrade, ...ofHosts, ...warningsOf(plan)]);
+  const settings = settingsTable(plan, maxRows);
+  const change = settings ?? (plan.stages.length > 1 ? stageTable(plan, 'short', maxRows) : null);
+  return [
+    ...text(
+      ...verdictBlocks(plan, about, 'short'),
+      ...handoverBlocks(plan, plan.expected.withoutMesosLeaderMs === undefined ? 'full' : 'short'),
+      list([...warnings].map(warning)),
+    ),
+    '',
+    ...text(change ?? list([onlyStageLine(plan)]), list(shortFigures(plan, about))),
+  ];
 }
 
 /** Lines that a long counterexample leaves for what helps. */
 const leastHelp = 6;
 
-/** The most events or rows whose text fits, or the fewest. */
+function refusalLines(
+  plan: Plan,
+  { notes = [] }: SummaryContext,
+  text: Text,
+  limit: number,
+): readonly string[] {
+  const items = [...notes.map((note) => list([warning(note)])), ...remediesOf(plan)].map((one) => text(one));
+  const top = shortest(
+    (events) => text(...refusalBlocks(plan, events)),
+    limit - Math.min(items.flat().length, leastHelp),
+  );
+  return [...top, ...fitting(items, limit - top.length)];
+}
+
+/** The most events whose text fits, or the fewest. */
 function shortest(textOf: (count: number) => readonly string[], limit: number): readonly string[] {
   for (let count = limit; count > 2; count -= 1) {
     const lines = textOf(count);
@@ -103,112 +117,6 @@ function fitting(items: readonly (readonly string[])[], limit: number): readonly
   return [...items.slice(0, count).flat(), `… ${items.length - count} more: add --details`];
 }
 
-/** Verdict, change and cost. `rows`: the most rows of the table, in a summary. */
-export function plannedBlocks(
-  plan: Plan,
-  { measured = null, assumesHealth = false, notReady: [obstacle] = [], agentCount }: SummaryContext,
-  rows: number = Infinity,
-): readonly Block[] {
-  const steps = plan.stages.flatMap((stage) => stage.steps);
-  const { elections, unavailableMs } = plan.expected;
-  const times = timetable(plan, measured);
-  const isSummary = rows !== Infinity;
-  const mesos = mesosSentences(plan, isSummary ? 'short' : 'full');
-  // On DC/OS the clients are its services, and the time without them says more.
-  const hasMesos = mesos.length > 0;
-  const change = `${changeWords(plan)}${plan.cluster === null ? '' : ` on ${plan.cluster}`}`;
-  return [
-    ...(obstacle === undefined
-      ? [
-          paragraph([verdict(plan, assumesHealth), span('strong', `: ${change}`)]),
-          paragraph(proofSentence(plan)),
-        ]
-      : [
-          paragraph([span('bad', 'Not ready'), span('strong', `: ${obstacle}`)]),
-          paragraph(`When that is corrected, the plan is: ${change}. ${proofSentence(plan)}`),
-        ]),
-    ...(hasMesos ? [] : handoverBlocks(plan)),
-    list([...serviceSentences(plan), ...shortTimeSentences(plan)]),
-    settingsTable(plan, rows) ?? stageTable(plan, isSummary ? summaryHeading(plan) : 'change', rows),
-    list([
-      `Cost: ${countWords(elections, 'election')}, about ${secondsWords(unavailableMs)} without writes in all${isSummary ? '' : refusedNote(plan.expected)}${longestWriteGapNote(plan)}`,
-      ...(isSummary ? [] : failedElectionSentences(plan)),
-      ...(hasMesos ? mesos : disconnectionSentences(plan)),
-      ...agentSentences(plan, isSummary ? 'short' : 'full', agentCount),
-      ...(isSummary ? shortcutSentences(plan) : []),
-      `Duration: ${aboutTime(times.totalMs)}${soakNote(times.soakMs)}, ${countWords(steps.length, 'step')} in ${countWords(plan.stages.length, 'stage')}${sizeNote(plan)}`,
-    ]),
-    ...(hasMesos ? handoverBlocks(plan, isSummary ? 'short' : 'full') : []),
-  ];
-}
-
-/** A full summary can lack the room for the sentence about the leader, on which the order of the stages depends. */
-function summaryHeading(plan: Plan): string {
-  const leader = plan.stages.length > 1 ? assumedLeaderOf(plan) : null;
-  return `change${leader === null ? '' : `, if ${leader} leads`} (--details shows the steps)`;
-}
-
-function verdict({ proof }: Plan, assumesHealth: boolean): Span {
-  if (proof.verdict !== 'safe') return span('warn', 'Not fully proved');
-  if (proof.faults === 0) return span('warn', 'Safe only if nothing fails');
-  return assumesHealth ? span('warn', 'Safe only if all members are healthy') : span('good', 'Safe');
-}
-
-/** The proof is about a ZooKeeper without bugs. So it says more for a release without a known loss. */
-function proofSentence(plan: Plan): string {
-  const { proof } = plan;
-  if (proof.verdict === 'safe' && proof.faults === 0)
-    return 'Proved only without faults: a server that fails can cause lost writes.';
-  const faults = `${faultWords(proof.faults)} in each stage`;
-  if (proof.verdict !== 'safe')
-    return `For ${faults}, no rule is broken in ${countWords(proof.states, 'state')}. There are more.`;
-  const releases = releasesInPlan(plan);
-  const unavoidable = hazardIn(releases, 'avoid');
-  if (unavoidable?.losesWrites === true) return `Proved for ${faults}, but ${hazardWords(unavoidable)}.`;
-  const afterCrash = hazardIn(releases, 'advise');
-  const assumed = isSeries(plan.zookeeper) ? ` That assumes the newest ${plan.zookeeper}.` : '';
-  return afterCrash === undefined
-    ? `Proved for ${faults}, at any moment: no acknowledged write is lost.${assumed}`
-    : `Proved for ${faults}: no step provokes a known loss of writes. A crash still can, by a bug of ZooKeeper ${afterCrash.release}.${assumed}`;
-}
-
-/** What the steps do to the service, the worst first. */
-function serviceSentences(plan: Plan): readonly Inline[] {
-  const { steps, stopped, fragile, least } = stepsByTolerance(plan);
-  if (steps.length === 0) return ['No voting member restarts.'];
-  const hazard = hazardOfFullStops(plan.stages);
-  const outage =
-    hazard === undefined
-      ? `clients can’t write during ${partOf(stopped, steps)}`
-      : `all servers stop, because ${hazardWords(hazard)}`;
-  return [
-    ...(stopped.length > 0 ? [[span('bad', 'Outage'), `: ${outage}.`]] : []),
-    ...(fragile.length > 0
-      ? [
-          [
-            span('warn', 'Tolerates no failure'),
-            ` during ${fragile.length === steps.length ? 'any step' : partOf(fragile, steps)}: writes would pause.`,
-          ],
-        ]
-      : []),
-    ...(least > 0 ? [`Tolerates ${countWords(least, 'failure')} during every step.`] : []),
-  ];
-}
-
-/** `steps 2.2 and 2.3`, `7 of 11 steps`, `every step`. */
-function partOf(some: readonly Step[], all: readonly Step[]): string {
-  if (some.length === all.length) return 'every step';
-  return some.length > 3 ? `${some.length} of ${all.length} steps` : namedSteps(some);
-}
-
-/** The settings of a new configuration. All members restart then, so the table of stages would say nothing. */
-function settingsTable({ stages }: Plan, most: number): Block | null {
-  const changes = stages.flatMap((stage) => newConfigurationOf(stage)?.changes ?? []);
-  const rows = changes.slice(0, most).map(({ key, before, after }) => [key, before, span('strong', after)]);
-  const more = changes.length > most ? [['…', `${changes.length - most} more: add --details`, '']] : [];
-  return changes.length === 0 ? null : table(['setting', 'now', 'after'], [...rows, ...more]);
-}
-
 /** The first lines say it already. */
 const saidAbove: readonly string[] = [
   'quorum-gap',
@@ -218,7 +126,7 @@ const saidAbove: readonly string[] = [
   ...handoverRules,
 ];
 
-function warningsOf(plan: Plan): readonly Inline[] {
+function warningsOf(plan: Plan): readonly string[] {
   const lost = confirmedRisks(plan).filter((risk) => risk.kind === 'gone');
   const findings = plan.findings.filter(
     (one) =>
@@ -226,17 +134,12 @@ function warningsOf(plan: Plan): readonly Inline[] {
   );
   const inferred = plan.findings.filter(({ rule }) => rule === 'enterprise-inferred').length;
   return [
-    ...[
-      ...wipeSentences(plan),
-      ...lost.map(confirmedRiskText),
-      ...findings.map(({ message }) => message),
-    ].map(warning),
-    ...plan.findings
-      .filter(({ rule }) => rule === 'avoidable-election')
-      .map(({ message }) => `Hint: ${message}`),
+    ...wipeSentences(plan),
+    ...lost.map(confirmedRiskText),
+    ...findings.map(({ message }) => message),
     ...(inferred > 0
       ? [
-          `Relies on ${countWords(inferred, 'unpublished fact')} about DC/OS Enterprise: --details has a check for each.`,
+          `The plan relies on ${countWords(inferred, 'unpublished fact')} about DC/OS Enterprise: --details has a check for each.`,
         ]
       : []),
   ];

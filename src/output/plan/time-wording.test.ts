@@ -46,7 +46,9 @@ test('the summary gives only the expected times', () => {
   const ifStartRefused = { unavailableMs: 70_000, withoutMesosLeaderMs: 180_000 };
   const shown = { ...plan, expected: { ...plan.expected, ...times, ifStartRefused } };
   const text = summaryLines(shown, plainPalette).join(' ');
-  expect(text).toMatch(/16 s without writes.*Mesos: about 95 s without a leader.*60 min of it is the soak/);
+  expect(text).toMatch(
+    /Writes: paused for about 16 s.*Mesos: about 95 s without a leader.*60 min of it is the soak/,
+  );
   expect(text).not.toContain('Exhibitor refuses');
   expect(summaryLines(plain, plainPalette).join(' ')).not.toMatch(/Mesos|Exhibitor|is the soak/);
 });
@@ -71,8 +73,9 @@ const summary = (shown: typeof plan, agentCount?: number): string =>
 
 test.each(Object.entries({ ...views, summary }))(
   'the %s says under which conditions tasks survive',
-  (_, view) => {
-    expect(view(plan)).toMatch(/Agents: all restart.*framework checkpoints.*10 min to register/);
+  (name, view) => {
+    expect(view(plan)).toMatch(/Agents: all restart.*framework checkpoints/);
+    expect(/checkpoints.*10 min to register/.test(view(plan))).toBe(name !== 'summary');
     const rebuild = planFrom({ ...dcosRequest, ...request, change: edits({ rebuild: ['10.0.0.2'] }) });
     expect(view(rebuild)).toContain('Agents: none restarts');
     expect(view({ ...plan, stages: [...plan.stages, ...rebuild.stages] })).toContain('Agents: all restart');

@@ -10,7 +10,7 @@ export function changesSection(changes: TreeChanges | undefined): readonly Secti
   if (changes.kind === 'not-compared')
     return section(title, paragraph([span('warn', 'Not known'), `: ${changes.reason}.`]));
   const { host, groups } = changes;
-  const basis = `Compared with the files of ${host}, without ephemeral znodes and without writes since then.`;
+  const basis = `The source was compared with the files of ${host}. Ephemeral znodes and later writes are not counted.`;
   if (groups.length === 0)
     return section(title, paragraph(`No znode vanishes, returns or changes. ${basis}`));
   const sum = (kind: 'vanish' | 'return' | 'change'): number =>

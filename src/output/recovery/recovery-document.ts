@@ -60,7 +60,7 @@ export function recoveryDocument(
           : '',
         recovery.znodes === undefined ? '' : ` The tree has ${countWords(recovery.znodes, 'znode')} then.`,
       ]),
-      paragraph([span('bad', 'Writes can be lost'), `: ${lossSentences(plan, recovery).join(' ')}`]),
+      paragraph(lossWords(plan, recovery)),
       list([
         ...restoreHint(recovery),
         ...aheadWarnings(recovery),
@@ -140,8 +140,21 @@ function aheadWarnings({ source, disks, leaders }: Recovery): readonly Inline[] 
   );
 }
 
+function lossWords(plan: Plan, recovery: Recovery): Inline {
+  const { source, disks } = recovery;
+  const voters = rankedDisks(disks).filter(
+    ({ host, kind }) => kind === 'data' && idOf(plan.from, host) !== undefined,
+  ).length;
+  if (source.kind !== 'best-disk' || source.cut !== undefined || voters < quorumOf(plan.from.length))
+    return [span('bad', 'Writes can be lost'), `: ${lossSentences(recovery).join(' ')}`];
+  return [
+    span('warn', 'No loss of writes is expected'),
+    `: ${voters} of ${countWords(plan.from.length, 'member')} have intact disks, so the newest of them has every acknowledged write. Writes are lost only if disks have dropped their last transactions without a trace.`,
+  ];
+}
+
 /** Which writes are lost, as far as the hosts show it. */
-function lossSentences({ from }: Plan, { source, disks, leaders, gone }: Recovery): readonly string[] {
+function lossSentences({ source, disks, leaders, gone }: Recovery): readonly string[] {
   const withData = rankedDisks(disks);
   const others = withData.filter(
     ({ host, last }) => !isSourceDisk(source, host) && last.zxid !== source.last.zxid,
@@ -162,13 +175,6 @@ function lossSentences({ from }: Plan, { source, disks, leaders, gone }: Recover
         : ` That includes what only ${formatList(others.map(({ host }) => host))} ${others.length === 1 ? 'has' : 'have'} now.`;
     return [`Every write that ${recoverySourceWords(source)} lacks will be lost.${replaced}`, ...ofLeaders];
   }
-  const voters = withData.filter(
-    ({ host, kind }) => kind === 'data' && idOf(from, host) !== undefined,
-  ).length;
-  if (voters >= quorumOf(from.length))
-    return [
-      `${voters} of ${countWords(from.length, 'member')} have intact disks, which is a quorum. The newest of them has every acknowledged write, unless disks have lost their last transactions without a trace.`,
-    ];
   const lost = gone.length > 0 ? formatList(gone) : 'The members without an intact disk';
   return [
     `${lost} can have acknowledged later writes. Those are lost, and nobody can tell how many there were.`,

@@ -56,7 +56,9 @@ export function restoreDocument(
       list(transactions === 0 ? [] : first),
       paragraph([
         span('strong', summary),
-        equal === 0 ? '' : ` Already as in the source: ${countWords(equal, 'znode')}.`,
+        equal === 0
+          ? ''
+          : ` ${countWords(equal, 'znode')} ${equal === 1 ? 'is' : 'are'} already as in the source.`,
       ]),
       list([...sourceSentences(restore, now), ...notes]),
     ],
@@ -101,7 +103,7 @@ function loadSentences({ load, extraWrites }: Restore): readonly string[] {
       ? ''
       : ` Versions and sequence counters take ${countWords(extraWrites, 'further write')}.`;
   return [
-    `About ${duration(Math.max(1000, estimateMs))}, and ${dataSizeWords(logBytes)} in the logs of each server.${ofNumbers}`,
+    `The run takes about ${duration(Math.max(1000, estimateMs))}, and adds ${dataSizeWords(logBytes)} to the logs of each server.${ofNumbers}`,
     smallestHeapBytes === null
       ? 'The heap of at least one member was not read, so it is not known whether the data fit there. The run stops if a member stops serving.'
       : `The writes fit the smallest heap, of ${bytesWords(smallestHeapBytes)}. The run stops if a member stops serving.`,

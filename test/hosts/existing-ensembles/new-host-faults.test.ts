@@ -129,8 +129,9 @@ nft flush ruleset`);
     const change = ['--cluster', forNames, '--replace', `${members[1]}=zk4`];
     const { status, out, err } = await named.cli('plan', ...change);
     expect(status, err).toBe(0);
-    expect(out).toContain(`${ignorant} is not ready: can't resolve the name zk4`);
-    expect(out).not.toContain(`${knowing} is not ready`);
+    const faults = out.replaceAll(/^Not ready: (\S+):/g, '$1 is not ready:');
+    expect(faults).toContain(`${ignorant} is not ready: can't resolve the name zk4`);
+    expect(faults).not.toContain(`${knowing} is not ready`);
   });
 
   test('a server without the Java options of the members stops the run before its first step', async () => {

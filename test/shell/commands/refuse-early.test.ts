@@ -70,7 +70,7 @@ test('plan reports what a new host lacks, and still prints the plan', async () =
   const end = await planWith(`${settings}clientPort=1\n${members}`);
   expect(end).toMatchObject({ status: 0 });
   expect(end.out).toMatch(/^Not ready: 10\.0\.0\.3: /);
-  expect(end.out).toContain('10.0.0.3 is not ready');
+  expect(end.out).toContain('Before apply, ');
   expect(end.out).toContain(data);
 });
 

@@ -26,6 +26,7 @@ type Hosts = SetHosts & HostClient;
 /** The kubelet forgets the restarts of a container after this time. */
 const backOffResetMs = 600_000;
 
+const keepPods = { flag: '--keep-pods', purpose: 'If nothing has changed, keep the pods' };
 const withNewPods = 'leave out --keep-pods';
 
 function touchedBy({ from, stages }: PlannedSteps): readonly Address[] {
@@ -130,7 +131,7 @@ function needProblems(needs: ReadonlyMap<Address, NewPodNeed>): readonly HostPro
           return [hostHint(pods, seen, 'the run stops at the first pod that does not return')];
         case 'unseen':
         case 'unanswered':
-          return [hostHint(pods, seen, 'if nothing has changed, add --keep-pods')];
+          return [{ ...hostHint(pods, seen, 'if nothing has changed, add --keep-pods'), option: keepPods }];
       }
     });
   });

@@ -8,6 +8,7 @@ import {
   notReady,
   readinessOf,
   hintNote,
+  sharedOnce,
 } from '../../../engine/contract/host-problem.js';
 import { spell } from '../../../engine/contract/next-command.js';
 import type { Ensemble } from '../../../model/ensemble.js';
@@ -80,7 +81,7 @@ export function surveyResult(
       ...notes,
       ...passedOver.map(missingTransactionsNote),
       ...new Set([content, ...survivors.map((host) => host.content)].flatMap(laterFileNotes)),
-      ...hints.map(hintNote),
+      ...sharedOnce(hints).map(hintNote),
     ],
   };
 }
