@@ -138,7 +138,7 @@ function factsText(
   });
 }
 
-/** In a narrow window the terminal breaks the lines of a wide table: a cell with a word a line would be harder to read. */
+/** A cell with a word a line is hard to read. If a window leaves less room, each row names its columns. */
 const narrowestCell = 16;
 
 function* tableLines(
@@ -151,6 +151,15 @@ function* tableLines(
   const widths = head.map((title, column) =>
     rows.reduce((width, row) => Math.max(width, textWidth(plainText(row[column] ?? ''))), textWidth(title)),
   );
+  const fixed = widths.slice(0, -1).reduce((sum, width) => sum + width + 2, indent.length);
+  // A file, and a wider window, have room beyond `textColumns`.
+  if (columns < textColumns && fixed + Math.min(widths.at(-1) ?? 0, narrowestCell) > columns) {
+    for (const row of rows) {
+      const cells = row.map((cell, column) => `${head[column]}: ${inlineText(cell, palette)}`);
+      yield* wrapped(cells.join('; '), `${indent}    `, indent, columns);
+    }
+    return;
+  }
   const numeric = head.map((_, column) => isNumeric(table, column));
   for (const row of [head, ...rows]) {
     const cells = row.map((cell, column) => {
