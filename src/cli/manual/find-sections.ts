@@ -3,6 +3,7 @@
 import MiniSearch from 'minisearch';
 import { nodeText } from './markdown-tree.js';
 import { anchorOf, type PageSection, type Topic } from './pages.js';
+import { askedAs, searchTerm, searchTokens, termWeight } from './search-words.js';
 
 /** The sections with this heading, or else with these words in their heading. Each comes with its subsections. */
 export function sectionsNamed(
@@ -26,30 +27,81 @@ export interface TopicSection {
   readonly section: PageSection;
 }
 
-/** The words of a question that say nothing about its subject. */
-const fillers = new Set('a an and are do does how i in is it my of on or the to what why with'.split(' '));
+/** The pages of a platform, and the words that ask for them. */
+const platforms = [
+  { pages: /dcos|agents|runbook/, words: /dc\/?os|master|mesos|marathon|exhibitor|agent|catastroph/i },
+  {
+    pages: /kubernetes|statefulsets/,
+    words: /kube|k8s|helm|chart|statefulset|\bpods?\b|pvc|operator|replicas/i,
+  },
+];
 
-/** The sections with some of the words, the best first. A longer word also counts with another ending or a typing error. */
-export function searchSections(all: readonly TopicSection[], query: string): readonly TopicSection[] {
+/** Someone who searches mostly wants a procedure, and that of a platform only if the question names it. */
+function weightOf({ name, file }: Topic, query: string): number {
+  const platform = platforms.find(({ pages }) => pages.test(name));
+  const forPlatform = platform === undefined ? 1 : platform.words.test(query) ? 1.3 : 0.6;
+  return (file.includes('/how-to/') ? 1.5 : 1) * forPlatform;
+}
+
+interface Entry {
+  readonly heading: string;
+  readonly text: string;
+}
+
+function entryOf({ topic, section: { level, title, anchor, blocks } }: TopicSection): Entry {
+  // The number of a step is no subject: `3 to 5` does not ask for each third step.
+  const heading =
+    level === 1
+      ? [title, topic.name, topic.summary, askedAs[topic.name]]
+      : [title.replace(/^\d+\. /, ''), askedAs[`${topic.name} ${anchor}`]];
+  return { heading: heading.join(' '), text: blocks.map(nodeText).join(' ') };
+}
+
+/** For each entry with some of the words, by its index, a score up to 1. */
+function scoresOf(entries: readonly Entry[], query: string): ReadonlyMap<number, number> {
   const index = new MiniSearch({
-    fields: ['heading', 'page', 'text'],
-    processTerm: (term) => (fillers.has(term.toLowerCase()) ? null : term.toLowerCase()),
+    fields: ['heading', 'text'],
+    tokenize: searchTokens,
+    processTerm: searchTerm,
   });
-  index.addAll(
-    all.map(({ topic, section }, id) => ({
-      id,
-      // The number of a step is no subject: `3 to 5` does not ask for each third step.
-      heading:
-        section.level === 1 ? `${section.title} ${topic.summary}` : section.title.replace(/^\d+\. /, ''),
-      page: topic.name,
-      text: section.blocks.map(nodeText).join(' '),
-    })),
-  );
+  index.addAll(entries.map((entry, id) => ({ id, ...entry })));
   const found = index.search(query, {
-    prefix: (term) => term.length > 3,
+    boost: { heading: 3 },
+    boostTerm: termWeight,
+    // A heading with many words of users must not count less for its length.
+    bm25: { k: 1.2, b: 0.3, d: 0.5 },
+    prefix: (term) => term.length > 4,
     fuzzy: (term) => (term.length > 5 ? 1 : false),
-    // Someone who searches mostly wants a procedure.
-    boostDocument: (id) => (all[Number(id)]?.topic.file.includes('/how-to/') === true ? 2 : 1),
   });
-  return found.flatMap(({ id }) => all[Number(id)] ?? []);
+  // MiniSearch multiplies a score by the number of matching words, so three vague ones would beat one that fits.
+  const scores = found.map(
+    ({ id, score, queryTerms }) => [Number(id), score / Math.sqrt(queryTerms.length)] as const,
+  );
+  const best = Math.max(...scores.map(([, score]) => score));
+  return new Map(scores.map(([id, score]) => [id, score / best]));
+}
+
+/**
+ * The sections with some of the words, the best first. A longer word also counts with a typing error. The subject of its
+ * page counts too, so that a section does not win by words that it has by chance.
+ */
+export function searchSections(all: readonly TopicSection[], query: string): readonly TopicSection[] {
+  const entries = all.map(entryOf);
+  const ofSections = scoresOf(entries, query);
+  const pages = [...Map.groupBy(entries, (_, id) => all[id]?.topic)];
+  const ofPages = scoresOf(
+    pages.map(([, parts]) => ({
+      heading: parts[0]?.heading ?? '',
+      text: parts.map(({ heading }) => heading).join(' '),
+    })),
+    query,
+  );
+  return all
+    .flatMap((one, id) => {
+      const score = ofSections.get(id);
+      const ofPage = ofPages.get(pages.findIndex(([topic]) => topic === one.topic)) ?? 0;
+      return score === undefined ? [] : [{ one, score: (score + ofPage / 2) * weightOf(one.topic, query) }];
+    })
+    .toSorted((a, b) => b.score - a.score)
+    .map(({ one }) => one);
 }

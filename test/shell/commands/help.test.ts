@@ -4,7 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { main, processTerminal } from '../../../src/cli/main.js';
-import { readTopics } from '../../../src/cli/manual/pages.js';
+import { readSections, readTopics } from '../../../src/cli/manual/pages.js';
+import { askedAs } from '../../../src/cli/manual/search-words.js';
 import { buildProgram } from '../../../src/cli/program.js';
 import { explainedCodes, explanationsSchema } from '../../../src/output/status/failure-pages.js';
 
@@ -105,6 +106,27 @@ test.each([
   expect((await typed(`help ${words}`)).out.split('\n').slice(1, 4).join('\n')).toContain(
     `succession help ${topic}`,
   );
+});
+
+test.each([
+  ['who deleted', 'look-into-the-data who-deleted-this-znode'],
+  ['ClickHouse', 'applications clickhouse'],
+  ['move data directory', 'rolling-restart move-the-data-to-another-disk'],
+  ['3 to 5', 'replace-a-dcos-master add-or-remove-masters'],
+  ['swapping a ZooKeeper node', 'change-members'],
+  ['swapping a master node', 'replace-a-dcos-master'],
+  ['rotating the SSL certs', 'renew-certificates'],
+  ['add an alert', 'check-an-ensemble'],
+])('a search for %s has %s first', async (words, place) => {
+  expect((await typed(`help ${words}`)).out.split('\n')[1]).toBe(`  succession help ${place}`);
+});
+
+test('each place with further search words is in the manual', () => {
+  const places = topics.flatMap(({ name, file }) => [
+    name,
+    ...readSections(file).map(({ anchor }) => `${name} ${anchor}`),
+  ]);
+  expect(Object.keys(askedAs).filter((place) => !places.includes(place))).toEqual([]);
 });
 
 test.each([
