@@ -3,18 +3,18 @@
 import { resolve } from 'node:path';
 import type { LockHolder } from '../../engine/contract/cluster-lock.js';
 import { offer, spell } from '../../engine/contract/next-command.js';
-import { outputsOf } from '../../engine/contract/task.js';
 import { readableRun, runFolder } from '../../engine/journal/run-folder.js';
 import { heldBeforeInstall, isFailing, isRollback, type RunState } from '../../engine/journal/run-state.js';
 import { setAsideAdvice } from '../../model/data-advice.js';
-import { countWords, moment } from '../../model/wording.js';
+import { moment } from '../../model/wording.js';
 import { usualClusterFile } from '../../operations/cluster/cluster-file.js';
 import { drivenLines } from '../../operations/explain-problem.js';
 import { readOpenRun } from '../../operations/history/read-open-run.js';
-import { reportOfRun } from '../../operations/history/run-report.js';
 import type { RunOutcome } from '../../operations/run/conclude-run.js';
-import { serverListLines, serverListValues } from '../../output/report/server-list-values.js';
+import { operatorStartLines } from '../../output/report/paused-operator.js';
+import { reportTextAboveEnd } from '../../output/report/report-document.js';
 import {
+  commandLines,
   continuable,
   type ContinuableRun,
   failureLines,
@@ -25,6 +25,7 @@ import { traitsOf } from '../../planner/platform-traits.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { printReport } from './print-report.js';
+import { inWindow, wrapInWindow } from './window.js';
 import { emptyHostsOf } from '../../planner/work/stage-work.js';
 
 /**
@@ -46,32 +47,11 @@ export async function printOutcome(
       state.clusterFile !== resolve(usualClusterFile)
     )
       context.terminal.nameOptions({ cluster: state.clusterFile });
-    if (state.status === 'finished' && isRollback(state)) context.say(undoneHint(state));
-    if (outcome.kind !== 'already-over') {
-      // In text the failure comes last, below the report.
-      const omitsFailure = context.output === 'text' && state.failure !== null;
-      const folder = runFolder(context.home, outcome.run);
-      printReport(
-        context,
-        omitsFailure
-          ? { ...outcome.report, ...(await reportOfRun(folder, { ...state, failure: null })) }
-          : outcome.report,
-      );
-    }
-    if (state.status === 'finished' && state.purpose === 'apply') context.say(...valuesToCommit(state));
-    if (state.status === 'finished') warnOfAgents(context, state);
+    if (state.status === 'finished' && isRollback(state))
+      context.say(...inWindow(context, [undoneHint(state)]));
+    if (outcome.kind !== 'already-over') printReport(context, outcome.report, reportTextAboveEnd);
   }
   return explainEnd(context, outcome, repeat);
-}
-
-function warnOfAgents({ warn }: CommandContext, state: RunState): void {
-  const { agentsLeft = [] } = outputsOf(state);
-  if (agentsLeft.length === 0) return;
-  warn(
-    `${countWords(agentsLeft.length, 'agent')} not updated or down:`,
-    ...agentsLeft.map(({ agent, seen }) => `  ${agent}: ${seen}`),
-    `Finish them later: ${spell({ kind: 'agents' }, state.clusterFile)}`,
-  );
 }
 
 /** New members of an undone stage keep their data. */
@@ -83,18 +63,6 @@ function undoneHint({ plan, undoes }: RunState): string {
   if (hosts.length === 0) return 'The ensemble is as before the stage.';
   const advice = setAsideAdvice(traitsOf(plan.platform).dataStorage, hosts.join(', '));
   return `The ensemble is as before the stage. Before you plan it again: ${advice}.`;
-}
-
-/** Otherwise the next run of a configuration management brings the former server list back. */
-function valuesToCommit({ tasks }: RunState): readonly string[] {
-  const finished = tasks.map(({ done }) => ({ outputs: done?.outputs ?? {} }));
-  const lines = serverListLines(finished);
-  if (lines.length === 0) return [];
-  return [
-    'If a tool writes zoo.cfg, give it the new server list:',
-    ...lines.map((line) => `  ${line}`),
-    ...serverListValues(finished).map(({ tool, text }) => `  ${tool}: ${text}`),
-  ];
 }
 
 function withHeldPods(state: RunState): ContinuableRun {
@@ -110,8 +78,10 @@ async function explainEnd(
   end: RunOutcome,
   repeat?: readonly string[],
 ): Promise<ExitStatus> {
-  const { palette, warn: say } = context;
+  const { palette, warn } = context;
+  const say = (...lines: readonly string[]): void => warn(...inWindow(context, lines));
   const { run } = end;
+  const wrap = wrapInWindow(context);
   switch (end.kind) {
     case 'finished':
       return exitStatus.done;
@@ -120,23 +90,26 @@ async function explainEnd(
     case 'paused': {
       const state = await readableRun(runFolder(context.home, run));
       const commands = nextCommands({}, state ? withHeldPods(state) : { run, canRollBack: true });
-      say(
-        `${palette.warn('Paused')}: ${end.reason}${end.reason.endsWith('?') ? '' : '.'}`,
-        ...(repeat ?? commands.map(({ command, purpose }) => `  ${purpose}: ${command}`)),
-      );
+      say(`${palette.warn('Paused')}: ${end.reason}${end.reason.endsWith('?') ? '' : '.'}`);
+      warn(...(repeat ?? commandLines(commands, '  ', wrap)));
       return exitStatus.stopped;
     }
     case 'stopped':
-      say(
-        ...failureLines(end.failure, palette, repeat === undefined ? withHeldPods(end.state) : undefined),
+      warn(
+        ...failureLines(
+          end.failure,
+          palette,
+          repeat === undefined ? withHeldPods(end.state) : undefined,
+          wrap,
+        ),
         ...(repeat ?? []),
       );
       return exitStatus.stopped;
     case 'refused':
-      say(...failureLines(end.failure, palette), 'Nothing was changed.');
+      warn(...failureLines(end.failure, palette, undefined, wrap), 'Nothing was changed.');
       return exitStatus.notAsExpected;
     case 'lock-lost':
-      say(...failureLines(end.failure, palette));
+      warn(...failureLines(end.failure, palette, undefined, wrap));
       return exitStatus.locked;
     case 'locked':
       say(...(end.by.run === run ? drivenLines(end.by, palette) : await heldLines(context, run, end.by)));
@@ -154,6 +127,7 @@ async function explainEnd(
       return end.state.status === 'finished' ? exitStatus.done : exitStatus.badInput;
     case 'recovery-given-up':
       say(`The recovery ${run} has ended. It had not stopped a server, and had not changed any data.`);
+      warn(...operatorStartLines(await readableRun(runFolder(context.home, run))));
       return exitStatus.done;
     case 'nothing-to-undo':
       say(
@@ -165,10 +139,12 @@ async function explainEnd(
   }
 }
 
-function explainFailing({ palette, warn }: CommandContext, { verdict, clusterFile }: RunState): ExitStatus {
-  warn(
-    `${palette.bad('Failing')} at the end of the run: ${verdict?.failures.join('; ') ?? ''}. All its steps are done.`,
-    `  See the present state, and what to do: ${spell({ kind: 'status', isDeep: true }, clusterFile)}`,
+function explainFailing(context: CommandContext, { verdict, clusterFile }: RunState): ExitStatus {
+  context.warn(
+    ...inWindow(context, [
+      `${context.palette.bad('Failing')} at the end of the run: ${verdict?.failures.join('; ') ?? ''}. All its steps are done.`,
+      `  See the present state, and what to do: ${spell({ kind: 'status', isDeep: true }, clusterFile)}`,
+    ]),
   );
   return exitStatus.failing;
 }

@@ -7,13 +7,14 @@ import { printResult } from '../terminal/print-result.js';
 import type { CommandContext } from '../terminal/terminal.js';
 
 /** As text the report is short, unless `--details` is given. */
-export function printReport(context: CommandContext, report: RunReport): void {
-  const extent = context.details ? 'full' : 'short';
+export function printReport(
+  context: CommandContext,
+  report: RunReport,
+  text: typeof reportText = reportText,
+): void {
   printResult(context, report, {
-    text: (value, palette, columns) => reportText(value, palette, columns, extent),
+    text: (value, palette, columns) => text(value, palette, columns, context.details ? 'full' : 'short'),
     markdown: reportMarkdown,
     html: reportHtml,
   });
-  if (context.output === 'text' && extent === 'short')
-    context.say(`Everything else: succession show ${report.run} --details, or -o html`);
 }

@@ -16,11 +16,12 @@ import { liveFrame } from '../../output/live/terminal-display.js';
 import { mesosNowWords, writesWords } from '../../output/status/health-wording.js';
 import { joinLines } from '../../model/visible.js';
 import { clockTime, clock } from '../../model/wording.js';
-import { wrapped } from '../../output/text/wrapped.js';
 import { interruptsHint } from './interrupts.js';
 import { areaRows, type WindowSize } from '../terminal/live-area.js';
 import type { CommandContext } from '../terminal/terminal.js';
 import { eventMessage, eventRegistry } from '../../engine/journal/event-registry.js';
+import { ShortLog } from '../../output/live/run-log.js';
+import { inWindow } from './window.js';
 import type { WaitCause } from '../../engine/journal/live-state.js';
 
 /** Shows what the engine reports. */
@@ -37,6 +38,10 @@ export interface RunDisplay extends Required<
 /** In ms, between two lines while a gate or task waits. */
 const HEARTBEAT_MS = 10_000;
 const REPAINT_MS = 200;
+/** A task that takes longer gets its line in a log, also if it has nothing to tell. */
+const SILENCE_MS = 2000;
+/** The time and the indent of a line in the log. */
+const LOG_MARGIN = 11;
 
 /** Records after which the last gate is over. */
 const endsGate: readonly JournalRecord['kind'][] = [
@@ -72,10 +77,12 @@ export function runDisplay(
 }
 
 function frames(
-  { terminal, palette }: CommandContext,
+  context: CommandContext,
   writeProbe: Pick<WriteProbe, 'read'>,
   pausing: () => boolean,
 ): RunDisplay {
+  const { terminal, palette } = context;
+  const log = new ShortLog();
   let state: RunState | null = null;
   let gate: GateProgress | null = null;
   let services: Services | null = null;
@@ -105,9 +112,8 @@ function frames(
   return {
     onRecord: (record, after) => {
       // The frame shows which steps are done.
-      const line = record.kind === 'step-done' ? null : recordLine(record, after);
-      if (line !== null)
-        terminal.err(`${joinLines(wrapped(line, ' '.repeat(11), '', terminal.size().columns))}\n`);
+      const printed = record.kind === 'step-done' ? [] : log.add(record, after, recordLine(record, after));
+      if (printed.length > 0) terminal.err(`${joinLines(inWindow(context, printed, LOG_MARGIN))}\n`);
       // An action on a host makes earlier observations obsolete.
       if (record.kind === 'step-intent' || record.kind === 'step-done') services = null;
       if (endsGate.includes(record.kind)) gate = null;
@@ -149,22 +155,31 @@ function lines(context: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): R
   /** The name of the run, while it soaks. */
   let soaking: string | null = null;
   let mesosState: DependentReading['state'] = 'led';
+  const log = new ShortLog();
+  let silence: NodeJS.Timeout | undefined;
+  const print = (texts: readonly string[]): void => context.say(...inWindow(context, texts, LOG_MARGIN));
+  const tell = (...texts: readonly string[]): void => {
+    const time = clockTime(context.terminal.now());
+    print([...log.release(), ...texts.map((text) => `${time}     ${text}`)]);
+  };
   const beat = (text: (now: number) => string): void => {
     const now = context.terminal.now();
     if (!context.verbose && Math.abs(now - lastAt) < HEARTBEAT_MS) return;
     lastAt = now;
-    context.say(`${clockTime(now)}     ${text(now)}`);
+    tell(text(now));
   };
   return {
     ...silent,
     onRecord: (record, state) => {
-      const line = recordLine(record, state);
       // A simulation ends before you can press Ctrl-C.
-      if (isFirst && state.simulation === null) context.say(interruptsHint);
+      if (isFirst && state.simulation === null) context.say(...inWindow(context, [interruptsHint]));
       isFirst = false;
       soaking = pendingSoak(state) === undefined ? null : state.run;
       lastAt = context.terminal.now();
-      if (line !== null) context.say(line);
+      const line = recordLine(record, state);
+      print(context.verbose ? [line ?? []].flat() : log.add(record, state, line));
+      clearTimeout(silence);
+      if (record.kind === 'task-intent') silence = setTimeout(() => tell(), SILENCE_MS).unref();
     },
     onProgress: (progress) => {
       if (soaking !== null && !context.verbose && allConditionsHold(progress)) return;
@@ -174,23 +189,21 @@ function lines(context: CommandContext, writeProbe: Pick<WriteProbe, 'read'>): R
       });
     },
     onDependent: (reading) => {
-      if (reading.state !== mesosState)
-        context.say(`${clockTime(context.terminal.now())}     ${mesosNowWords(reading)}`);
+      if (reading.state !== mesosState) tell(mesosNowWords(reading));
       mesosState = reading.state;
     },
     onTaskProgress: (progress) => {
       if (soaking === null) return beat((now) => taskProgressText(progress, now));
       // The soak reports its progress only every few minutes.
-      const now = context.terminal.now();
-      const text = `${taskProgressText(progress, now)}; to end the soak now: ${spell({ kind: 'approve', run: soaking })}`;
-      context.say(`${clockTime(now)}     ${text}`);
+      const text = taskProgressText(progress, context.terminal.now());
+      tell(`${text}; to end the soak now: ${spell({ kind: 'approve', run: soaking })}`);
     },
     onCause: (cause) => {
-      if (cause !== null)
-        context.say(...causeLines(cause).map((line) => `${clockTime(context.terminal.now())}     ${line}`));
+      if (cause !== null) tell(...causeLines(cause));
     },
-    note: context.say,
+    note: (text) => context.say(...inWindow(context, [text])),
     warn: context.say,
+    end: () => clearTimeout(silence),
   };
 }
 

@@ -10,6 +10,7 @@ import type { CommandContext } from '../terminal/terminal.js';
 import { terminalOperator } from '../terminal/terminal-operator.js';
 import { operatorInterrupts } from './interrupts.js';
 import { type RunDisplay, runDisplay } from './run-display.js';
+import { inWindow } from './window.js';
 
 /** The operator for an operation that drives a run, and the signal that a second Ctrl-C aborts. */
 export function runOperator(context: CommandContext): {
@@ -67,10 +68,12 @@ function displayOf(
  * Shows a request, and waits for `y` or `n` on the terminal. Without a terminal, only other processes can
  * answer.
  */
-function typedApprovals({ terminal, quiet, verbose, warn, by }: CommandContext): {
+function typedApprovals(context: CommandContext): {
   readonly ask: NonNullable<Operator['approve']>;
   readonly end: () => void;
 } {
+  const { terminal, quiet, verbose, by } = context;
+  const warn = (...lines: readonly string[]): void => context.warn(...inWindow(context, lines));
   // It also reads between two questions. A late answer would otherwise wait in the terminal, and answer the next question.
   let prompt: Interface | undefined;
   let waiting: ((decision: ApprovalDecision) => void) | null = null;

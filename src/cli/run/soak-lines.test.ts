@@ -20,7 +20,10 @@ test('a soak prints the time left every 5 minutes, and no gate line while all is
   Object.assign(trial.plan, { soakMs: 660_000 });
   const [ports, request] = trial.session();
   const lines: string[] = [];
-  const context = { terminal: { now: ports.now, repaints: false }, say: (line: string) => lines.push(line) };
+  const context = {
+    terminal: { now: ports.now, repaints: false },
+    say: (...said: string[]) => lines.push(...said),
+  };
   const display = runDisplay(context as unknown as CommandContext, ports.writeProbe, () => false);
   const { onRecord, onProgress, onTaskProgress } = display;
   await startRun({ ...ports, onRecord, onProgress, onTaskProgress }, request);

@@ -59,6 +59,8 @@ export const failureSchema = z.object({
     .array(z.object({ command: z.string(), purpose: z.string() }).readonly())
     .readonly()
     .optional(),
+  /** Set if nothing has failed: the plan has announced that the run waits here for the operator. */
+  isPlanned: z.literal(true).optional(),
   /** For the code `diverged`: the members that can have the only copy of a write. */
   withOwnWrites: strings.optional(),
   /** For the code `checks`: the narrower value of `--ignore`, such as `clients` if sessions have not come back. */

@@ -3,6 +3,7 @@
 // Journals and JSON store the spelling. The program's path and `--home` depend on the shell that reads them later, so
 // the terminal adds these two (`callable`).
 
+import type { IgnoredName } from './task-kinds.js';
 import type { Address } from '../../model/ensemble.js';
 import { shellWord, typedCommand } from '../../model/shell-word.js';
 import type { Failure } from './failure.js';
@@ -16,7 +17,7 @@ export type NextCommand =
       readonly kind: RunDirection;
       readonly run: string;
       readonly lost?: readonly LostMember[];
-      readonly consent?: '--force' | '--clients-ready' | '--ignore clients';
+      readonly consent?: '--force' | '--clients-ready' | `--ignore ${IgnoredName}`;
     }
   | { readonly kind: 'abandon' | 'approve' | 'watch' | 'show'; readonly run: string }
   | { readonly kind: 'status'; readonly isDeep?: true }

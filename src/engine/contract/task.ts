@@ -15,7 +15,13 @@ import type { TaskAnswer, TaskQuestion } from './task-question.js';
 import type { RunDisks } from './kept-disk.js';
 
 export type TaskReading =
-  | { readonly kind: 'done'; readonly evidence: readonly string[]; readonly outputs?: TaskOutputs }
+  /** `isRoutine`: the evidence has nothing unusual, or the report has it. Only a verbose log then prints it. */
+  | {
+      readonly kind: 'done';
+      readonly evidence: readonly string[];
+      readonly outputs?: TaskOutputs;
+      readonly isRoutine?: boolean;
+    }
   | { readonly kind: 'to-do'; readonly evidence: readonly string[] }
   /** The run must stop, unless the kind of the task is `ignorable` and the operator gave `--ignore KIND`. */
   | { readonly kind: 'refused'; readonly failure: Failure; readonly outputs?: TaskOutputs };

@@ -260,6 +260,8 @@ export const journalRecordSchema = z.discriminatedUnion('kind', [
     evidence: strings,
     outputs: taskOutputsSchema,
     agents: agentsProgressSchema.optional(),
+    /** Set if the evidence has nothing unusual, so that a short log leaves it out. */
+    isRoutine: z.literal(true).optional(),
     /** The operator who ignored the failure of this task with `--ignore`, or null if the task succeeded. */
     ignoredBy: z.string().nullable(),
     mesos,

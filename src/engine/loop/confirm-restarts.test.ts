@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { exampleTrial } from '../../../test/support/run-model/model-plans.js';
 import { Crash } from '../../../test/support/run-model/model-platform.js';
 import { trialsFolder } from '../../../test/support/run-model/model-run.js';
-import { effectFacts, effectsIn } from '../../output/report/process-effects.js';
+import { effectTopics, effectsIn } from '../../output/report/process-effects.js';
 import type { ReportBody } from '../../output/report/report.js';
 import type { Platform } from '../contract/platform.js';
 import type { ProcessComparison } from '../contract/process-changes.js';
@@ -97,7 +97,7 @@ test.each(['150 MB', '96 MB'])(
         seen: expect.stringContaining('java.env set the heap to 200 MB') as unknown,
       },
     ]);
-    expect(effectFacts({ effects } as ReportBody)).toMatchObject([{ text: 'Not confirmed', tone: 'warn' }]);
+    expect(effectTopics({ effects } as ReportBody)).toMatchObject([{ text: 'Not confirmed', tone: 'warn' }]);
   },
 );
 
@@ -107,7 +107,7 @@ test('a change that is in force after a resume is confirmed', async () => {
   expect(await results()).toEqual(Array(3).fill('96 MB 200 MB in-force'));
   const report = effectsIn((await trial.state()).processes ?? []);
   expect(report.effects?.notCompared).toEqual([]);
-  expect(effectFacts(report as ReportBody)).toMatchObject([{ text: 'In force' }]);
+  expect(effectTopics(report as ReportBody)).toMatchObject([{ text: 'In force' }]);
 });
 
 test('after a resume, a heap that is not in force stops the run at the next member', async () => {

@@ -189,11 +189,19 @@ async function recordDone(
   run: RunOfTasks,
   { id }: Task,
   startedAt: number,
-  { evidence, outputs = {} }: TaskReading & { readonly kind: 'done' },
+  { evidence, outputs = {}, isRoutine }: TaskReading & { readonly kind: 'done' },
   end: { readonly agents: AgentsProgress | undefined; readonly ignoredBy: string | null },
 ): Promise<TasksEnd> {
   const tookMs = run.elapsedMs() - startedAt;
-  await run.log.append({ kind: 'task-done', id, tookMs, evidence, outputs, ...end });
+  await run.log.append({
+    kind: 'task-done',
+    id,
+    tookMs,
+    evidence,
+    outputs,
+    ...(isRoutine === true && { isRoutine }),
+    ...end,
+  });
   return { kind: 'done' };
 }
 

@@ -28,11 +28,11 @@ test.each([
 test('the report leaves the notes to do, and does not say that clients connect as before', () => {
   const upgradeNotes = ['From 3.8.4, exists needs a right. Give it.'];
   const report = { ...sampleReport, purpose: 'apply', failure: null, upgradeNotes } as const;
-  const { text, more, tone } = toDoAnswer(report);
-  expect([text, tone]).toEqual([expect.stringMatching(/^Check 1 change/), 'warn']);
+  const { text, more, points = [], tone } = toDoAnswer(report);
+  expect([text, tone]).toEqual([expect.stringMatching(/\bCheck 1 change/), 'warn']);
   for (const view of [[...reportText(report, plainPalette)].join('\n'), reportMarkdown(report)])
     expect(view).toMatch(/^ +- From 3\.8\.4, exists needs a right\. Give it\.$/m);
-  expect(more).not.toContain('as before');
+  expect([more, ...points].join(' ')).not.toContain('as before');
 });
 
 test.each([

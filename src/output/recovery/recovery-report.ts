@@ -1,8 +1,7 @@
 // The parts of a report that differ for a recovery. It must not claim what the report of a change can: that no
 // write is lost, or for how long clients could not write.
 
-import { isFailing } from '../../engine/journal/run-state.js';
-import { spell } from '../../engine/contract/next-command.js';
+import { compact } from '../../model/compact.js';
 import { duration } from '../../model/duration.js';
 import { countWords, moment } from '../../model/wording.js';
 import type { Recovery, RecoveryChoice } from '../../planner/recovery/recovery.js';
@@ -12,25 +11,23 @@ import {
   transactionWords,
 } from '../../planner/recovery/recovery-wording.js';
 import type { ReportBody, RunReport } from '../report/report.js';
-import { bootWords } from '../report/boot-words.js';
-import { type Answer, type Fact, list, type Section, section } from '../text/document.js';
+import { said, type Statement, type Topic, type TopicAnswer } from '../report/weights.js';
+import { list, type Section, section } from '../text/document.js';
 import { diskTable } from './recovery-document.js';
 import { clientSentences, damageSentences, neverStartSentences } from './recovery-warnings.js';
 import { cutSections, givenUpCountWords } from './source-details.js';
 import { recoveredMastersSection } from './masters-section.js';
 
-/** The four answers of a report. `usualToDo`: the last answer as any other run would give it. */
-export function recoveryFacts(report: RunReport, recovery: Recovery, usualToDo: Answer): readonly Fact[] {
+export function recoveryTopics(report: RunReport, recovery: Recovery): readonly Topic[] {
   return [
     { label: 'Change', ...changeAnswer(report) },
     { label: 'Service', ...serviceAnswer(report) },
     { label: 'Data', ...dataAnswer(report, recovery) },
-    { label: 'To do', ...toDoAnswer(report, recovery, usualToDo) },
   ];
 }
 
-/** Empty for the report of another run. */
-export function recoverySections(report: RunReport): readonly Section[] {
+/** Empty for the report of another run. The short form has the former disks only if one was damaged. */
+export function recoverySections(report: RunReport, extent: 'short' | 'full' = 'full'): readonly Section[] {
   const { recovery } = report;
   if (recovery === undefined) return [];
   const choice = choiceIn(report);
@@ -38,93 +35,113 @@ export function recoverySections(report: RunReport): readonly Section[] {
     .mesosLogs;
   const hasReplaced = report.tasks.some(({ kind }) => kind === 'replace-data');
   return [
+    ...(hasReplaced ? section('What must never start again', list(neverStartSentences(recovery))) : []),
+    ...(hasReplaced ? section('What clients see', list(clientSentences(report, recovery))) : []),
     ...(hasReplaced ? cutSections(recovery) : []),
-    ...(choice === undefined
+    ...(hasReplaced ? recoveredMastersSection({ mesosLogs }) : []),
+    ...(choice === undefined || (extent === 'short' && damageSentences(choice).length === 0)
       ? []
       : section(
           'Disks before the recovery',
           diskTable(choice.disks, choice.source),
           list(damageSentences(choice)),
         )),
-    ...(hasReplaced ? recoveredMastersSection({ mesosLogs }) : []),
-    ...(hasReplaced ? section('What clients see', list(clientSentences(report, recovery))) : []),
-    ...(hasReplaced ? section('What must never start again', list(neverStartSentences(recovery))) : []),
   ];
 }
 
 /** What has happened to the data, in whole sentences. */
 export function recoveredDataWords(report: ReportBody, recovery: Recovery): string {
-  const { text, more } = dataAnswer(report, recovery);
-  return `Data: ${text}. ${more}`;
+  const { text, statements } = dataAnswer(report, recovery);
+  return [`Data: ${text}.`, ...statements.map((statement) => statement.text)].join(' ');
 }
 
 function choiceIn({ tasks }: ReportBody): RecoveryChoice | undefined {
   return tasks.findLast(({ outputs }) => outputs.recoveryChoice !== undefined)?.outputs.recoveryChoice;
 }
 
-function changeAnswer({ status, tasks, tookMs, resumes, to }: RunReport): Answer {
-  const resumed = resumes === 0 ? '' : `; resumed ${countWords(resumes, 'time')}`;
+function changeAnswer({ status, tasks, tookMs, resumes, to }: RunReport): TopicAnswer {
+  const resumed =
+    resumes === 0 ? [] : [said('course', `The run was resumed ${countWords(resumes, 'time')}.`)];
   if (status === 'finished')
     return {
+      kind: 'result',
       text: `${countWords(to.length, 'member')} recovered`,
-      more: `It took ${duration(tookMs)}${resumed}.`,
+      statements: [said('course', `It took ${duration(tookMs)}.`), ...resumed],
     };
-  const last = tasks.at(-1);
-  return {
-    text: `Not finished: ${status}`,
-    more: last === undefined ? '' : `Its last task was: ${last.sentence}${resumed}.`,
-  };
+  const last = tasks.slice(-1).map(({ sentence }) => said('unfinished', `Its last task was: ${sentence}.`));
+  return { kind: 'unfinished', text: `Not finished: ${status}`, statements: [...last, ...resumed] };
 }
 
-function serviceAnswer({ status, stages: [stage], tasks }: RunReport): Answer {
+function serviceAnswer({ status, stages: [stage], tasks }: RunReport): TopicAnswer {
+  const kind = 'service-at-stop';
   if (stage !== undefined) {
-    const more = `All members served, and accepted writes, at ${moment(stage.startedAt)}.`;
+    const since = `All members served, and accepted writes, at ${moment(stage.startedAt)}.`;
     return status === 'finished'
-      ? { text: 'Clients can write', more }
-      : { text: 'The ensemble has served again', more, tone: 'warn' };
+      ? { kind, text: 'Clients can write', statements: [said('method', since)] }
+      : { kind, text: 'The ensemble has served again', statements: [said(kind, since)], tone: 'warn' };
   }
-  if (tasks.some(({ kind }) => kind === 'start-all'))
+  if (tasks.some((task) => task.kind === 'start-all'))
     return {
+      kind,
       text: 'Not all members have served yet',
-      more: 'The run has begun to start the servers.',
+      statements: [said(kind, 'The run has begun to start the servers.')],
       tone: 'bad',
     };
-  return tasks.some(({ kind }) => kind === 'stop-all')
+  return tasks.some((task) => task.kind === 'stop-all')
     ? {
+        kind,
         text: 'Clients cannot write',
-        more: 'A server that the recovery has stopped does not start by itself.',
+        statements: [said('warning', 'A server that the recovery has stopped does not start by itself.')],
         tone: 'bad',
       }
-    : { text: 'As before the run', more: 'No server was stopped.' };
+    : { kind, text: 'As before the run', statements: [said(kind, 'No server was stopped.')] };
 }
 
-function dataAnswer(report: ReportBody, recovery: Recovery): Answer {
+function dataAnswer(report: ReportBody, recovery: Recovery): TopicAnswer {
   const { run, tasks, verifiedWrites } = report;
   const replacing = tasks.find(({ kind }) => kind === 'replace-data');
-  if (replacing === undefined) return { text: 'Not changed', more: 'Each server still has its own data.' };
+  if (replacing === undefined)
+    return {
+      kind: 'data-kept',
+      text: 'Not changed',
+      statements: [said('data-kept', 'Each server still has its own data.')],
+    };
   const { source } = choiceIn(report) ?? recovery;
-  const hasBackups = tasks.some(({ outputs }) => outputs.backups !== undefined);
-  const kept = hasBackups ? ` The survivors have their former files in succession-backup/${run}.` : '';
+  const kept = tasks.some(({ outputs }) => outputs.backups !== undefined)
+    ? [said('figure', `The survivors have their former files in succession-backup/${run}.`)]
+    : [];
   if (replacing.result !== 'done')
-    return { text: 'Partly replaced', more: `Do not start a server by hand.${kept}`, tone: 'bad' };
-  const later =
-    source.cut === undefined
-      ? 'Any later write is lost, and their number is unknown.'
-      : `That gave up ${givenUpCountWords(source.cut)}.`;
+    return {
+      kind: 'unfinished',
+      text: 'Partly replaced',
+      statements: [said('warning', 'Do not start a server by hand.'), ...kept],
+      tone: 'bad',
+    };
   const lost = verifiedWrites?.lost ?? 0;
-  const probe = lost === 0 ? '' : ` Of the writes since the start of the servers, ${lost} are missing.`;
+  const ended = tasks.findLast(({ outputs }) => outputs.endedSessions !== undefined)?.outputs.endedSessions;
   return {
+    kind: 'accepted-loss',
     text: `${isDisputed(report) ? 'In doubt, but copied' : 'Kept'} up to transaction ${transactionWords(source.last)}`,
-    more: `The data are those of ${recoverySourceWords(source)}. ${later}${endedWords(report)}${probe} ${checkedWords(report, source)}${kept}`,
+    statements: compact([
+      said('accepted-loss', `The data are those of ${recoverySourceWords(source)}.`),
+      said(
+        'accepted-loss',
+        source.cut === undefined
+          ? 'Any later write is lost, and their number is unknown.'
+          : `That gave up ${givenUpCountWords(source.cut)}.`,
+      ),
+      ended !== undefined &&
+        said(
+          'accepted-loss',
+          `The recovery has ended ${countWords(ended.sessions, 'session')}, with ${countWords(ended.ephemerals, 'ephemeral znode')}.`,
+        ),
+      lost > 0 && said('lost-writes', `Of the writes since the start of the servers, ${lost} are missing.`),
+      integrityStatement(source),
+      comparisonStatement(report),
+      ...kept,
+    ]),
     tone: lost === 0 && !isDisputed(report) ? 'warn' : 'bad',
   };
-}
-
-function endedWords({ tasks }: ReportBody): string {
-  const ended = tasks.findLast(({ outputs }) => outputs.endedSessions !== undefined)?.outputs.endedSessions;
-  return ended === undefined
-    ? ''
-    : ` The recovery has ended ${countWords(ended.sessions, 'session')}, with ${countWords(ended.ephemerals, 'ephemeral znode')}.`;
 }
 
 /** Whether the comparison after the start has failed, also if the operator has ignored that. */
@@ -135,34 +152,19 @@ function isDisputed({ tasks, failure }: ReportBody): boolean {
   );
 }
 
-/** What was verified before the start of the servers, and what was compared after it. */
-function checkedWords(report: ReportBody, { integrity }: Recovery['source']): string {
-  const before = {
-    whole: 'The source was read to its end, and is intact.',
-    damaged: 'The source is not intact, and you have accepted that.',
-    unread: 'Only the last record of the source was read.',
+/** What was verified before the start of the servers. */
+function integrityStatement({ integrity }: Recovery['source']): Statement {
+  return {
+    whole: said('data-kept', 'The source was read to its end, and is intact.'),
+    damaged: said('accepted-loss', 'The source is not intact, and you have accepted that.'),
+    unread: said('not-observed', 'Only the last record of the source was read.'),
   }[integrity?.kind ?? 'unread'];
-  if (isDisputed(report)) return `${before} After the start, the comparison of the data has failed.`;
-  const comparison = report.tasks.findLast(({ kind }) => kind === 'compare-data')?.outputs.dataComparison;
-  return comparison === undefined
-    ? `${before} The served tree was not compared with the source.`
-    : `${before} After the start, ${comparisonWords(comparison).join(', and ')}.`;
 }
 
-function toDoAnswer(
-  { run, status, failure, purpose, tasks, verdict }: RunReport,
-  { gone }: Recovery,
-  usual: Answer,
-): Answer {
-  if (failure !== null || status === 'running' || status === 'stopped' || purpose !== 'apply') return usual;
-  if (isFailing({ verdict })) return usual;
-  if (status === 'abandoned')
-    return { text: 'Check the members', more: 'The recovery was given up or replaced.', tone: 'warn' };
-  if (status !== 'finished')
-    return { text: 'Continue the run', more: `${spell({ kind: 'resume', run })}.`, tone: 'warn' };
-  return {
-    text: gone.length === 0 ? 'Check the clients' : 'Keep the lost hosts off, and check the clients',
-    more: `The sections below say why.${bootWords(tasks)}`,
-    tone: 'warn',
-  };
+function comparisonStatement(report: ReportBody): Statement {
+  if (isDisputed(report)) return said('warning', 'After the start, the comparison of the data has failed.');
+  const comparison = report.tasks.findLast(({ kind }) => kind === 'compare-data')?.outputs.dataComparison;
+  return comparison === undefined
+    ? said('not-observed', 'The served tree was not compared with the source.')
+    : said('data-kept', `After the start, ${comparisonWords(comparison).join(', and ')}.`);
 }

@@ -9,27 +9,40 @@ import type { RunReport } from './report.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import { missingFrom } from '../../model/change.js';
 
+type Extent = 'short' | 'full';
+
 const freeingWords =
   'When you no longer need them, free their space (the command compares them, and asks first):';
 
-export function backupSection(report: RunReport): readonly Section[] {
+/** Without `withUsual`, only the copies that no later run deletes or finds. The short form names a folder only once. */
+export function backupSection(
+  report: RunReport,
+  withUsual: boolean = true,
+  extent: Extent = 'full',
+): readonly Section[] {
   // The servers of a rehearsal are deleted with their backups.
-  return report.purpose === 'apply' ? [...keptByStepsSection(report), ...runBackupSection(report)] : [];
+  return report.purpose === 'apply'
+    ? [...keptByStepsSection(report), ...runBackupSection(report, withUsual, extent)]
+    : [];
 }
 
 /** One backup restores every member: see docs/how-to/back-up-and-restore.md. */
-function runBackupSection(report: RunReport): readonly Section[] {
+function runBackupSection(report: RunReport, withUsual: boolean, extent: Extent): readonly Section[] {
   const { tasks, lost, recovery } = report;
   const made = tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];
   const gone = (lost?.members ?? []).filter(({ condition }) => condition === 'gone');
   const backups = made.filter(({ host }) => gone.every(({ address }) => address !== host));
   if (backups.length === 0) return [];
-  const places = [...new Set(backups.map(({ folder }) => folder))].map((path) => {
-    const hosts = backups.filter(({ folder }) => folder === path).map(({ host }) => machineOf(report, host));
-    return `${path} on ${formatList(hosts)}`;
-  });
+  const byFolder = Map.groupBy(backups, ({ folder }) => folder);
+  const places = [
+    ...(extent === 'short' && byFolder.size > 1
+      ? [[`succession-backup/${report.run}`, backups] as const]
+      : byFolder),
+  ].map(([path, some]) => `${path} on ${formatList(some.map(({ host }) => machineOf(report, host)))}`);
   if (recovery !== undefined) return keptByRecoverySection(report, backups, places);
   const stays = report.stages.some(({ upgrade }) => upgrade !== undefined && endsWayBack(upgrade));
+  const isLeftBehind = backups.some(({ host }) => machineOf(report, host) !== host);
+  if (!stays && !isLeftBehind && !withUsual) return [];
   const keeping = stays
     ? 'They are the only way back to 3.4, so later runs keep them.'
     : 'Later runs keep the two newest backups, and each one that can have writes that the ensemble lacks.';

@@ -3,8 +3,8 @@
 import { formatList, withoutFullStop } from '../../model/wording.js';
 import type { RunReport } from './report.js';
 
-/** Empty, or sentences after a space: ` Nothing on zk4 starts ZooKeeper after a reboot. Add what starts it on the other members.` */
-export function bootWords(tasks: RunReport['tasks']): string {
+/** One instruction each: `Nothing on zk4 starts ZooKeeper after a reboot. Add what starts it on the other members.` */
+export function bootSentences(tasks: RunReport['tasks']): readonly string[] {
   const failed = tasks.findLast(({ kind }) => kind === 'start-all')?.outputs.notEnabled ?? [];
   const observed =
     tasks.findLast(({ outputs }) => outputs.withoutBoot !== undefined)?.outputs.withoutBoot ?? [];
@@ -12,10 +12,12 @@ export function bootWords(tasks: RunReport['tasks']): string {
   return [
     ...failed.map(
       ({ host, reason }) =>
-        ` Make ZooKeeper on ${host} start after a reboot, because ${withoutFullStop(reason.trim())}.`,
+        `Make ZooKeeper on ${host} start after a reboot, because ${withoutFullStop(reason.trim())}.`,
     ),
-    others.length === 0
-      ? ''
-      : ` Nothing on ${formatList(others)} starts ZooKeeper after a reboot. Add what starts it on the other members.`,
-  ].join('');
+    ...(others.length === 0
+      ? []
+      : [
+          `Nothing on ${formatList(others)} starts ZooKeeper after a reboot. Add what starts it on the other members.`,
+        ]),
+  ];
 }

@@ -2,10 +2,12 @@
 
 import type { DependentTimes } from '../../engine/contract/dependent.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
+import { compact } from '../../model/compact.js';
 import { duration } from '../../model/duration.js';
 import { countWords } from '../../model/wording.js';
 import { gapTime } from '../plan/time-wording.js';
 import type { RunReport } from './report.js';
+import { said, type Statement } from './weights.js';
 
 /** Null if the run has not observed Mesos. */
 export function observedMesos(records: readonly JournalRecord[]): DependentTimes | null {
@@ -53,28 +55,44 @@ function unwatchedMs(records: readonly JournalRecord[]): number {
 /** Shorter times are the uncertainty of a sample. */
 const leastMs = 1000;
 
-/** Sentences, each with a blank before it. Empty if the run has not observed Mesos. */
-export function mesosWords({ mesos, expected, status }: RunReport): string {
-  if (mesos === undefined) return '';
+/** Empty if the run has not observed Mesos. */
+export function mesosStatements({ mesos, expected, status }: RunReport): readonly Statement[] {
+  if (mesos === undefined) return [];
   const { leaderlessMs, unknownMs, watchedMs, belowQuorumMs = 0, leaderChanges = 0 } = mesos;
   const { withoutMesosLeaderMs: plannedMs } = expected;
-  const planned = plannedMs === undefined ? '' : ` (the plan expected about ${gapTime(plannedMs)})`;
-  const seen =
-    leaderlessMs === 0
-      ? `the run never saw Mesos without a leading master${planned}.`
-      : `no Mesos master led for about ${duration(leaderlessMs)}${planned}.`;
-  const unknown = `For ${leaderlessMs === 0 ? '' : 'another '}${duration(unknownMs)} it is not known whether one led`;
+  const seen = compact([
+    said(
+      'time-without-mesos',
+      leaderlessMs === 0
+        ? 'The run never saw Mesos without a leading master.'
+        : `No Mesos master led for about ${duration(leaderlessMs)}.`,
+    ),
+    plannedMs !== undefined &&
+      said(
+        leaderlessMs > plannedMs ? 'worse-than-planned' : 'as-planned',
+        `The plan expected about ${gapTime(plannedMs)} without a leading master.`,
+      ),
+    unknownMs >= (watchedMs === undefined ? 1 : leastMs) &&
+      said(
+        'not-observed',
+        `For ${leaderlessMs === 0 ? '' : 'another '}${duration(unknownMs)} it is not known whether one led.`,
+      ),
+  ]);
   if (watchedMs === undefined) {
-    const steps = status === 'finished' ? 'During the steps' : 'During the finished steps';
-    return ` ${steps}, ${seen}${unknownMs === 0 ? '' : ` ${unknown}: only the gates between the actions asked Mesos.`}`;
+    const steps = status === 'finished' ? 'steps' : 'finished steps';
+    return [...seen, said('method', `Only the gates of the ${steps} asked Mesos.`)];
   }
-  const quorum =
+  return compact([
+    ...seen,
+    said('method', `The run has watched Mesos for ${duration(watchedMs)}.`),
+    unknownMs >= leastMs &&
+      said(
+        'caveat',
+        'The leader is not known while a master does not answer, or no process works on the run.',
+      ),
+    said('figure', `Mesos had ${countWords(leaderChanges, 'failover')}.`),
     belowQuorumMs === 0
-      ? 'and was never seen with fewer replicas than its quorum'
-      : `and ${duration(belowQuorumMs)} with fewer replicas than its quorum`;
-  return [
-    ` In ${duration(watchedMs)} of watching, ${seen}`,
-    ` Mesos had ${countWords(leaderChanges, 'failover')}, ${quorum}.`,
-    unknownMs < leastMs ? '' : ` ${unknown}: a master did not answer, or no process worked on the run.`,
-  ].join('');
+      ? said('as-planned', 'Mesos was never seen with fewer replicas than its quorum.')
+      : said('warning', `Mesos had fewer replicas than its quorum for ${duration(belowQuorumMs)}.`),
+  ]);
 }

@@ -8,7 +8,7 @@ import { foldJournal } from '../../engine/journal/fold-journal.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 import { at, invariant } from '../../model/invariant.js';
 import { planPath } from '../dashboard/plan-path.js';
-import { buildReport } from './report-document.js';
+import { buildReport, reportMarkdown } from './report-document.js';
 import { reportFacts } from './report-facts.js';
 import type { RunReport } from './report.js';
 
@@ -75,8 +75,9 @@ test('the time between two processes of a run is not measured', () => {
   const report = buildReport({ state: stateAfter(records.length), records, measured: { total, samples } });
   expect(reportFacts(report).find(({ label }) => label === 'Service')).toMatchObject({
     text: 'No gap in the writes while the run watched',
-    more: expect.stringMatching(/Not measured for 8\.0 s.*from 16:00:00 to 16:00:08/) as string,
+    points: [expect.stringContaining('Not measured for 8.0 s')],
   });
+  expect(reportMarkdown(report)).toContain('from 16:00:00 to 16:00:08');
 });
 
 const planned = at(plan.stages, 0).steps.slice(1);
@@ -104,6 +105,6 @@ test('another order is a deviation, also if it leaves out the fence', () => {
 
 test('after --set, the report says where the settings must change too', () => {
   const report = buildReport({ state: stateAfter(records.length), records, measured });
-  const toDo = reportFacts({ ...report, tasks: [], settings: ['syncLimit=8'] }).at(-1);
+  const toDo = reportFacts({ ...report, purpose: 'apply', tasks: [], settings: ['syncLimit=8'] }).at(-1);
   expect(toDo?.more).toContain('zookeeper.settings');
 });

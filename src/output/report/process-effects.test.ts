@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ProcessRecord } from '../../engine/journal/process-records.js';
-import { effectFacts, effectsIn } from './process-effects.js';
+import { effectTopics, effectsIn } from './process-effects.js';
 import type { ReportBody } from './report.js';
 
 test('the heap of a member that was stopped is told, but not called a change in force', () => {
@@ -21,5 +21,5 @@ test('the heap of a member that was stopped is told, but not called a change in 
     values: [],
     notCompared: [{ host: 'zk1', seen: expect.stringContaining('48 MB') as unknown }],
   });
-  expect(effectFacts(report as ReportBody)).toMatchObject([{ text: 'Not confirmed' }]);
+  expect(effectTopics(report as ReportBody)).toMatchObject([{ text: 'Not confirmed' }]);
 });

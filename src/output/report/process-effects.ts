@@ -8,10 +8,12 @@ import {
   valueIn,
 } from '../../engine/contract/process-changes.js';
 import type { ProcessRecord } from '../../engine/journal/process-records.js';
+import { compact } from '../../model/compact.js';
 import { capital, formatList } from '../../model/wording.js';
-import { type Answer, type Fact, list, type Section, section, span, table } from '../text/document.js';
+import { list, type Section, section, span, table } from '../text/document.js';
 import { hostText } from '../text/exact-text.js';
 import type { ReportBody, ValueReport } from './report.js';
+import { said, type Topic } from './weights.js';
 
 type Effects = NonNullable<ReportBody['effects']>;
 
@@ -122,30 +124,27 @@ function namesWith({ values }: Effects, result: ValueReport['result']): string {
     .join('; ');
 }
 
-export function effectFacts({ effects }: ReportBody): readonly Fact[] {
+export function effectTopics({ effects }: ReportBody): readonly Topic[] {
   if (effects === undefined) return [];
   const [applied, missing, unread] = (['in-force', 'not-in-force', 'not-read'] as const).map((result) =>
     namesWith(effects, result),
   );
-  const more = [
-    ...(missing === '' ? [] : [`The servers lack what their files ask for: ${missing}.`]),
-    ...(unread === '' ? [] : [`Not read: ${unread}.`]),
-    ...(applied === '' ? [] : [`The running servers have new values of ${applied}.`]),
-    ...(effects.notCompared.length === 0 ? [] : ['Not all could be compared: see below.']),
-  ].join(' ');
-  if (missing !== '') return [{ label: 'Effect', text: 'Not in force', more, tone: 'warn' }];
+  const statements = compact([
+    missing !== '' && said('warning', `The servers lack what their files ask for: ${missing}.`),
+    unread !== '' && said('not-observed', `Not read: ${unread}.`),
+    applied !== '' && said('result', `The running servers have new values of ${applied}.`),
+    effects.notCompared.length > 0 && said('not-observed', 'Not all could be compared: see below.'),
+  ]);
+  const topic = { label: 'Effect', kind: 'result', statements } as const;
+  if (missing !== '') return [{ ...topic, text: 'Not in force', tone: 'warn' }];
   if (effects.notCompared.some(({ lacks }) => lacks !== undefined))
-    return [{ label: 'Effect', text: 'Not confirmed', more, tone: 'warn' }];
-  const isConfirmed = unread === '' && applied !== '';
-  return [{ label: 'Effect', text: isConfirmed ? 'In force' : 'Not confirmed', more }];
+    return [{ ...topic, text: 'Not confirmed', tone: 'warn' }];
+  return [{ ...topic, text: unread === '' && applied !== '' ? 'In force' : 'Not confirmed' }];
 }
 
-/** Null: each change that was read is in force. */
-export function effectToDo({ effects }: ReportBody): Answer | null {
-  const missing = effects === undefined ? '' : namesWith(effects, 'not-in-force');
-  if (missing === '') return null;
-  const more = `Find out why the start does not give the value of the files: ${missing}.`;
-  return { text: 'Check what is not in force', more, tone: 'warn' };
+/** `the heap on zk1`. Empty: each change that was read is in force. */
+export function notInForceWords({ effects }: ReportBody): string {
+  return effects === undefined ? '' : namesWith(effects, 'not-in-force');
 }
 
 export function effectsSection({ effects }: ReportBody): readonly Section[] {

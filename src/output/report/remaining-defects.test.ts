@@ -63,7 +63,11 @@ test('agents that the run has left out are left to do', async () => {
   const report = await reportWith([]);
   const outputs = { agentsLeft: [{ agent: '10.1.0.1', seen: 'it is down' }] };
   const task = sampleReport.tasks[0] ?? expect.fail('no task');
-  const { text, more } = toDoAnswer({ ...report, tasks: [...report.tasks, { ...task, outputs }] });
+  const {
+    text,
+    more,
+    points = [],
+  } = toDoAnswer({ ...report, tasks: [...report.tasks, { ...task, outputs }] });
   expect(text).toBe('Finish 1 agent');
-  expect(more).toMatch(/10\.1\.0\.1.*succession agents/);
+  expect([more, ...points].join(' ')).toMatch(/10\.1\.0\.1.*succession agents/);
 });

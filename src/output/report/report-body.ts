@@ -22,6 +22,7 @@ import type { Expected } from '../../planner/plan.js';
 import { stageChange } from '../../planner/wording.js';
 import { type EnsemblePicture, pictureNow } from '../dashboard/ensemble-picture.js';
 import { changeWords, settingLines } from '../plan/wording.js';
+import { harmIn } from './earlier-harm.js';
 import { effectsIn } from './process-effects.js';
 import { repairsAfter } from './repairs.js';
 import { causesOf, type TimedWork, timedWork, type TimeSpan } from './timed-work.js';
@@ -121,7 +122,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
       ...measured.total,
       elections: counted.includes(null)
         ? null
-        : counted.reduce<number>((sum, elections) => sum + (elections ?? 0), 0),
+        : counted.reduce<number>((sum, elections) => sum + (elections ?? 0), laterElections(state)),
     },
     ...(mesos === null ? {} : { mesos }),
     expected: expectedReport(planned.expected),
@@ -135,6 +136,7 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
       ...state.verifiedWrites,
       lost: state.verifiedWrites.members.reduce((sum, member) => sum + member.lost, 0),
     },
+    ...harmIn(state, records),
     ...(state.verdict && { verdict: state.verdict }),
     deviations: state.deviations.flatMap((deviation) => eventMessage(deviation, state) ?? []),
     ...(unneeded.length > 0 && { unneededSteps: unneeded }),
@@ -153,6 +155,12 @@ export function buildReportBody({ state, records, measured, injected = [] }: Rep
   };
   if (measured.samples === undefined) return summary;
   return { ...summary, availability: availabilityOf(measured.samples, timedWork(summary)) };
+}
+
+/** After the last stage, such as in the soak. */
+function laterElections({ stages, verdict }: RunState): number {
+  const last = stages.at(-1)?.epochAfter ?? null;
+  return last === null ? 0 : Math.max(0, ...(verdict?.servers ?? []).map(({ epoch }) => (epoch ?? 0) - last));
 }
 
 /** Without the readings of an undone stage, on each host that the rollback has restarted and has not read again. */

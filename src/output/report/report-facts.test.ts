@@ -3,7 +3,7 @@ import { measured, records, stateAfter } from '../../../test/support/run-model/s
 import { at } from '../../model/invariant.js';
 import { plainPalette } from '../text/palette.js';
 import { buildReport, reportMarkdown, reportText } from './report-document.js';
-import { reportFacts } from './report-facts.js';
+import { reportFacts, reportTopics } from './report-facts.js';
 import type { RunReport } from './report.js';
 
 const withIgnored = buildReport({ state: stateAfter(records.length), records, measured });
@@ -18,9 +18,20 @@ test('a run that went as planned needs no attention', () => {
   expect(tonesOf(finished)).toEqual({});
 });
 
-const toDo = (line: string) =>
-  reportFacts({ ...finished, purpose: 'apply', settings: [line] }).find(({ label }) => label === 'To do')
-    ?.more;
+/** The lines of one answer of the summary, as one text. */
+function answerOf(report: RunReport, wanted: string): string {
+  const { more, points = [] } =
+    reportFacts(report).find(({ label }) => label === wanted) ?? expect.fail(wanted);
+  return [more, ...points].join(' ');
+}
+
+/** All facts about one topic, also the usual ones. */
+function factsOf(report: RunReport, wanted: string): string {
+  const { statements } = reportTopics(report).find(({ label }) => label === wanted) ?? expect.fail(wanted);
+  return statements.map(({ text }) => text).join(' ');
+}
+
+const toDo = (line: string) => answerOf({ ...finished, purpose: 'apply', settings: [line] }, 'To do');
 
 test('after a run that opens a port with TLS, clients can move to it', () => {
   expect(toDo('secureClientPort=2281')).toContain('move to port 2281');
@@ -84,17 +95,10 @@ test('the report names new members that do not start after a reboot', () => {
   const [task] = withIgnored.tasks;
   if (task === undefined) throw new Error('no task');
   const tasks = [{ ...task, ignoredBy: null, outputs: { withoutBoot: ['10.0.0.4'] } }];
-  const answers = reportFacts({ ...finished, purpose: 'apply', tasks });
-  expect(answers.find(({ label }) => label === 'To do')?.more).toContain('Nothing on 10.0.0.4 starts');
-  const ignored = reportFacts({
-    ...finished,
-    purpose: 'apply',
-    hosts: [],
-    tasks: [...withIgnored.tasks, ...tasks],
-  });
-  expect(ignored.find(({ label }) => label === 'To do')?.more).toMatch(
-    /ignored by.*Nothing on 10\.0\.0\.4 starts/,
-  );
+  expect(answerOf({ ...finished, purpose: 'apply', tasks }, 'To do')).toContain('Nothing on 10.0.0.4 starts');
+  expect(
+    answerOf({ ...finished, purpose: 'apply', hosts: [], tasks: [...withIgnored.tasks, ...tasks] }, 'To do'),
+  ).toMatch(/ignored by.*Nothing on 10\.0\.0\.4 starts/);
 });
 
 test('the report names the clients of removed members, and the data from before the run', () => {
@@ -106,16 +110,15 @@ test('the report names the clients of removed members, and the data from before 
     backups: [{ host: '10.0.0.1', folder: '/data/succession-backup/x', bytes: 1 }],
   };
   const report = { ...finished, purpose: 'apply', tasks: [{ ...task, ignoredBy: null, outputs }] } as const;
-  const answers = Object.fromEntries(reportFacts(report).map(({ label, more }) => [label, more]));
-  expect(answers['To do']).toContain('10.0.1.7 is connected to no member now.');
-  expect(answers['Data']).not.toContain('succession-backup');
-  expect([...reportText(report, plainPalette, 200)].join('')).toContain(
+  expect(answerOf(report, 'To do')).toContain('10.0.1.7 is connected to no member now.');
+  expect(factsOf(report, 'Data')).not.toContain('succession-backup');
+  expect([...reportText(report, plainPalette, 200, 'full')].join('')).toContain(
     '/data/succession-backup/x on 10.0.0.1.',
   );
   expect(reportMarkdown({ ...report, purpose: 'rehearsal' })).not.toContain('backup');
 });
 
-const serviceOf = (report: RunReport) => reportFacts(report).find(({ label }) => label === 'Service')?.more;
+const serviceOf = (report: RunReport) => factsOf(report, 'Service');
 
 test('the summary speaks of Mesos only if the gates have asked it, and says what they missed', () => {
   expect(finished).not.toHaveProperty('mesos');
@@ -126,9 +129,9 @@ test('the summary speaks of Mesos only if the gates have asked it, and says what
   const report = buildReport({ state: stateAfter(records.length), records: asked, measured });
   // The first step took 700 ms, and has no record of Mesos.
   expect(report.mesos).toEqual({ leaderlessMs: 186_000, unknownMs: 24_700 });
-  expect(serviceOf(report)).toMatch(/no Mesos master led for about 3 min 06 s .* another 24\.7 s/);
+  expect(serviceOf(report)).toMatch(/No Mesos master led for about 3 min 06 s.* another 24\.7 s/);
   const unseen = { ...report, mesos: { ...mesos, leaderlessMs: 0 } };
-  expect(serviceOf(unseen)).toMatch(/never saw Mesos without a leading master .* 12\.0 s it is not known/);
+  expect(serviceOf(unseen)).toMatch(/never saw Mesos without a leading master.* 12\.0 s it is not known/);
 });
 
 const later = (seconds: number): string =>
@@ -160,7 +163,7 @@ test('the times of Mesos add up, and the time between two processes is unknown',
     belowQuorumMs: 1000,
     leaderChanges: 2,
   });
-  expect(serviceOf(report)).toMatch(/no Mesos master led for about 4\.0 s.*2 failovers.*another 1 min 09 s/);
+  expect(serviceOf(report)).toMatch(/No Mesos master led for about 4\.0 s.*another 1 min 09 s.*2 failovers/);
 });
 
 test('the summary says how much of the run was soak, and who ended it', () => {
@@ -168,9 +171,9 @@ test('the summary says how much of the run was soak, and who ended it', () => {
   const changeOf = (via: string) => {
     const given = { at: finished.endedAt, by: 'cy@ops', via, from: '' };
     const approvals = [{ id: 'soak', question: '', about: [], requestedAt: finished.startedAt, given }];
-    return reportFacts({ ...finished, tasks: [piece, piece], approvals })[0]?.more;
+    return factsOf({ ...finished, tasks: [piece, piece], approvals }, 'Change');
   };
   expect(changeOf('command')).toContain('5 min 00 s of that was the soak, which cy@ops ended early');
-  expect(changeOf('timer')).toContain('5 min 00 s of that was the soak;');
-  expect(reportFacts(finished)[0]?.more).not.toContain('soak');
+  expect(changeOf('timer')).toContain('5 min 00 s of that was the soak.');
+  expect(factsOf(finished, 'Change')).not.toContain('soak');
 });

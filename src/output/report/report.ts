@@ -221,6 +221,20 @@ export const reportSchema = z.object({
       members: z.array(lostWritesSchema).readonly(),
     })
     .nullable(),
+  /** The stops for missing writes, or in the soak, also if the run has finished since. Absent: none. */
+  alarms: z
+    .array(
+      z
+        .object({ at: time, code: z.enum(['lost-writes', 'soak']), message: z.string(), seen: strings })
+        .readonly(),
+    )
+    .readonly()
+    .optional(),
+  /** The updates of Mesos agents in which tasks were lost or have ended, also before a `resume`. Absent: none. */
+  agentNotes: z
+    .array(z.object({ agent: address, lostTasks: count, seen: z.string() }).readonly())
+    .readonly()
+    .optional(),
   /** What the checks of `status` have found at the end. Absent: they have not run. */
   verdict: finalVerdictSchema.optional(),
   deviations: strings,

@@ -1,7 +1,7 @@
 // The new server list in the forms of configuration management tools.
 
 import type { TaskOutputs } from '../../engine/contract/task-data.js';
-import { section, type Section, span, table, verbatim } from '../text/document.js';
+import { section, type Section, verbatim } from '../text/document.js';
 import type { RunReport } from './report.js';
 
 /** A variable as the tool's files have it. */
@@ -47,13 +47,25 @@ function composeValues(tasks: FinishedTasks): readonly ListValue[] {
 }
 
 /** What to commit, for the whole report. */
-export function serverListSection({ tasks }: RunReport): readonly Section[] {
+export function serverListSection(report: RunReport): readonly Section[] {
+  const { tasks } = report;
+  // The first value is that of Ansible.
+  const values = serverListValues(tasks).slice(0, containerSection(report).length > 0 ? 1 : undefined);
   const lines = serverListLines(tasks);
   if (lines.length === 0) return [];
-  const rows = serverListValues(tasks).map(({ tool, text }) => [tool, span('code', text)]);
   return section(
     'Server list for your configuration management',
     verbatim(lines),
-    table(['tool', 'value'], rows),
+    verbatim(values.map(({ tool, text }) => `${tool}: ${text}`)),
+  );
+}
+
+/** A container that is created again takes its server list from these variables, and not from the files that the run has written. */
+export function containerSection({ tasks, status, purpose }: RunReport): readonly Section[] {
+  const hasContainers = tasks.some(({ outputs }) => outputs.containerValues !== undefined);
+  if (!hasContainers || status !== 'finished' || purpose !== 'apply') return [];
+  return section(
+    'Give the containers the new server list',
+    verbatim(composeValues(tasks).map(({ tool, text }) => `${tool}: ${text}`)),
   );
 }

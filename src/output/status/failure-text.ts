@@ -1,10 +1,10 @@
-// Failures and findings as lines for a terminal. The lines are not wrapped: people copy commands from them.
+// Failures and findings as lines for a terminal. A command is never wrapped: people copy it.
 
 import type { Advice } from '../../engine/contract/advise.js';
 import { offer, type OfferedCommand, spell } from '../../engine/contract/next-command.js';
 import type { Finding } from '../../planner/plan.js';
 import type { Failure, FailureSummary } from '../../engine/contract/failure.js';
-import { taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
+import { type IgnoredName, taskKinds, taskTraits } from '../../engine/contract/task-kinds.js';
 import { seenLines } from '../../engine/journal/event-wording.js';
 import { canRollBack } from '../../engine/journal/can-roll-back.js';
 import type { RunState } from '../../engine/journal/run-state.js';
@@ -46,23 +46,54 @@ function isContinuable({ status, simulation }: RunState | RunReport): boolean {
   return status === 'stopped' && simulation === null;
 }
 
-/** The lines of a failure, evidence and remedy included. `run`: the stopped run, when it can be continued. */
-export function failureLines(failure: Failure, palette: Palette, run?: ContinuableRun): readonly string[] {
-  const commands = nextCommands(failure, run).map(({ command, purpose }) => `${purpose}: ${command}`);
-  const next = [...corrections(failure), ...commands];
-  const seen = seenLines(failure);
-  return [
-    `${palette.bad('Stopped')} (${failure.code}): ${failure.message}`,
-    ...(seen.length === 0 ? [] : ['  seen:', ...seen.map((line) => `    ${line}`)]),
-    `  expected: ${failure.expected}`,
-    ...(next.length === 0 ? [] : ['  next:', ...next.map((line) => `    ${line}`)]),
-    `  more: ${spell({ kind: 'explain', code: failure.code })}`,
+/** Breaks a text into lines, as `wrapped` does, which the dashboard can't load. */
+export type Wrap = (text: string, rest: string, first: string) => readonly string[];
+
+/** The lines of a failure: cause, evidence, and last the commands. `run`: the stopped run, when it can be continued. */
+export function failureLines(
+  failure: Failure,
+  palette: Palette,
+  run?: ContinuableRun,
+  wrap: Wrap = (text, _, first) => [first + text],
+): readonly string[] {
+  const fit = (indent: string, text: string): readonly string[] => wrap(text, `${indent}  `, indent);
+  const next = [
+    ...corrections(failure, run).flatMap((text) => fit('    ', text)),
+    ...commandLines(waysOn(failure, run), '    ', wrap),
   ];
+  const seen = seenLines(failure).flatMap((line) => fit('    ', line));
+  const word =
+    failure.isPlanned === true ? palette.warn('Paused') : `${palette.bad('Stopped')} (${failure.code})`;
+  return [
+    ...wrap(`${word}: ${failure.message}`, '    ', ''),
+    ...(seen.length === 0 ? [] : ['  seen:', ...seen]),
+    ...(failure.isPlanned === true
+      ? []
+      : [
+          ...fit('  ', `expected: ${failure.expected}`),
+          `  more: ${spell({ kind: 'explain', code: failure.code })}`,
+        ]),
+    ...(next.length === 0 ? [] : ['  next:', ...next]),
+  ];
+}
+
+/** Each command after its purpose, or below it if the line would be too wide. */
+export function commandLines(
+  commands: readonly OfferedCommand[],
+  indent: string,
+  wrap: Wrap,
+): readonly string[] {
+  return commands.flatMap(({ command, purpose }) => {
+    const fits = wrap(`${purpose}: ${command}`, indent, indent).length === 1;
+    return fits
+      ? `${indent}${purpose}: ${command}`
+      : [...wrap(`${purpose}:`, indent, indent), `${indent}  ${command}`];
+  });
 }
 
 /** The commands that help after a stop or a pause. `run`: the run, when it can be continued. */
 export function nextCommands(
-  { commands = [] }: Pick<FailureSummary, 'commands'>,
+  { commands = [], isPlanned }: Pick<FailureSummary, 'commands' | 'isPlanned'>,
   open?: ContinuableRun,
 ): readonly OfferedCommand[] {
   if (open === undefined) return commands;
@@ -71,10 +102,14 @@ export function nextCommands(
     held.length === 0
       ? ''
       : `, and release ${held.join(' and ')} with ${held.length === 1 ? 'its' : 'their'} data`;
-  const condition = commands.length === 0 ? '' : 'if you have corrected the cause instead, ';
+  const isOnlyWay = commands.length === 0;
+  const back = isOnlyWay || isPlanned === true ? 'roll back' : 'or correct the cause, and then roll back';
   const plain = [
-    offer({ kind: 'resume', run }, `${condition}continue`),
-    ...(open.canRollBack ? [offer({ kind: 'rollback', run }, `${condition}roll back${release}`)] : []),
+    // Without the option that ends a planned wait, the run would only wait again.
+    ...(isPlanned === true
+      ? []
+      : [offer({ kind: 'resume', run }, isOnlyWay ? 'continue' : 'or correct the cause, and then continue')]),
+    ...(open.canRollBack ? [offer({ kind: 'rollback', run }, `${back}${release}`)] : []),
   ];
   return [
     ...commands,
@@ -85,15 +120,32 @@ export function nextCommands(
 /** The commands of a report or of the dashboard, the last of which explains the failure. */
 export function commandsAfterFailure(failure: Failure, open?: ContinuableRun): readonly OfferedCommand[] {
   const explain = offer({ kind: 'explain', code: failure.code }, 'explain the failure');
-  return [...nextCommands(failure, open), explain];
+  return [...waysOn(failure, open), explain];
 }
 
-/** What to correct after a failure, an instruction each. */
-export function corrections({ code, next, ignoredAs }: FailureSummary): readonly string[] {
-  const isIgnorable = taskKinds.some((kind) => kind === code && taskTraits[kind].ignorable === true);
-  return isIgnorable
-    ? [...next, `or continue in spite of this failure: add --ignore ${ignoredAs ?? code}`]
-    : next;
+/** Null: the operator can't ignore this failure. */
+function ignorableAs({ code, ignoredAs }: FailureSummary): IgnoredName | null {
+  const kind = taskKinds.find((one) => one === code && taskTraits[one].ignorable === true);
+  return kind === undefined ? null : (ignoredAs ?? kind);
+}
+
+/** {@link nextCommands}, and last the one that ignores the failure. */
+function waysOn(failure: Failure, open?: ContinuableRun): readonly OfferedCommand[] {
+  const [commands, name] = [nextCommands(failure, open), ignorableAs(failure)];
+  if (open === undefined || name === null || failure.isPlanned === true) return commands;
+  const ignoring = offer(
+    { kind: 'resume', run: open.run, consent: `--ignore ${name}` },
+    'or continue in spite of this failure',
+  );
+  return commands.some(({ command }) => command === ignoring.command) ? commands : [...commands, ignoring];
+}
+
+/** What to correct after a failure, an instruction each. An `open` run has a command in place of the last one. */
+export function corrections(failure: FailureSummary, open?: ContinuableRun): readonly string[] {
+  const name = ignorableAs(failure);
+  return name === null || open !== undefined
+    ? failure.next
+    : [...failure.next, `or continue in spite of this failure: add --ignore ${name}`];
 }
 
 /** Instructions as running text, without the last full stop. Some are whole sentences, and others are clauses. */

@@ -43,6 +43,8 @@ export const openRunSchema = z
       z.object({
         state: z.literal('stopped'),
         reason: z.string(),
+        /** Set if nothing has failed, and the run waits as planned. */
+        isPlanned: z.literal(true).optional(),
         /** Set if it has no open step, and keeps no member stopped. */
         isAtRest: z.literal(true).optional(),
         commands: z.array(offeredCommandSchema).readonly(),
@@ -69,6 +71,7 @@ export function openRunOf(journal: RunState, hasProcess: boolean): OpenRun | nul
       ...about,
       state: status,
       reason: failure.message,
+      ...(failure.isPlanned && { isPlanned: true }),
       ...(!about.isRecovery && keepsNoneDown(journal) && { isAtRest: true }),
       commands: failure.commands ?? [],
     };
@@ -116,7 +119,7 @@ export function openRunWords(open: OpenRun): string {
     case 'quiet-time':
       return `${subject} waits before its next step (a quiet time) until ${moment(open.until)}.`;
     case 'stopped':
-      return `${subject} has stopped: ${open.reason}.`;
+      return `${subject} ${open.isPlanned === true ? 'is paused' : 'has stopped'}: ${open.reason}.`;
   }
 }
 

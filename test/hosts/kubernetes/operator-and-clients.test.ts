@@ -51,7 +51,10 @@ describe.skipIf(lacking !== null)(`a run on pods${lacking === null ? '' : ` (${l
     zk.beforeKubectl(`export HOME=${home}`);
     const verdict = await zk.writer(3, 3, 3);
 
-    const printed = expectStatus(await zk.run('apply', '--rebuild', await zk.follower(), '--yes'), 0);
+    const printed = expectStatus(
+      await zk.run('apply', '--rebuild', await zk.follower(), '--yes', '--verbose'),
+      0,
+    );
 
     expect(printed).toContain('clients have 3 connections');
     expect(await verdict()).toMatchObject({ lost: [0, 0, 0] });

@@ -76,7 +76,7 @@ test('a resumed run makes no backup, and notifies the same recipients', async ()
     options: { backup: false, ignore: [], notify: ['command', 'url'] },
   });
   for (const output of ['text', 'markdown', 'html']) {
-    const shown = await run(lab.home, 'show', '-o', output);
+    const shown = await run(lab.home, 'show', '--details', '-o', output);
     expect(shown.out.replaceAll(/\s+/g, ' ')).toContain(`succession ${program} (commit ${commit})`);
   }
 });

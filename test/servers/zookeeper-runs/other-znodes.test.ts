@@ -108,7 +108,7 @@ test('a member with another value stops the run with its files kept, and the adv
   expect((await run(place.home, 'runs', '--abandon', name)).status).toBe(0);
   const status = await cli('status', '--deep');
   expect([status.status, status.out.includes('--rebuild')], status.out).toEqual([5, false]);
-  const rebuilt = await cli('apply', '--rebuild', follower, '--yes');
+  const rebuilt = await cli('apply', '--rebuild', follower, '--yes', '--details');
   expect(rebuilt.status, rebuilt.err).toBe(0);
   expect(rebuilt.out.replaceAll(/\s+/g, ' ')).toContain('by the values and zxids');
   await expectEqualTrees();

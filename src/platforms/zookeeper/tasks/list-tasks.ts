@@ -85,6 +85,7 @@ export function serverListTasks(
       return {
         kind: 'done',
         evidence,
+        isRoutine: true,
         outputs: {
           serverList,
           ...(values.length > 0 ? { containerValues: values } : {}),

@@ -105,6 +105,7 @@ function askingTask(
   const failure = (run: string, declinedBy: string | null): Failure => ({
     code: 'dns',
     responsible: 'operator',
+    isPlanned: true,
     message: `the run waits until the clients know the new members: ${danger}`,
     seen: [
       declinedBy === null

@@ -63,7 +63,8 @@ export function sessionTasks(cluster: Omit<SessionHosts, 'signal'>, plan: Plan, 
         context.journal.tasks().flatMap(({ done }) => done?.outputs.clientSessions?.connections ?? []),
       );
       if (before === undefined) return notCounted('they were not counted before the stage');
-      if (before === 0) return { kind: 'done', evidence: ['no client was connected before the stage'] };
+      if (before === 0)
+        return { kind: 'done', evidence: ['no client was connected before the stage'], isRoutine: true };
       const done = stages.filter(({ number }) => number <= stage.number);
       const servers = addressesIn(stage.ensemble, observersAtEnd(observers, done)).filter(
         (address) => !notRebuiltYet(gone, done).includes(address),
@@ -199,7 +200,12 @@ function judge(
 }
 
 function counted(clientSessions: ClientSessions, evidence: string): TaskReading {
-  return { kind: 'done', evidence: [evidence], outputs: { clientSessions } };
+  return {
+    kind: 'done',
+    evidence: [evidence],
+    outputs: { clientSessions },
+    isRoutine: clientSessions.missing === 0,
+  };
 }
 
 function notCounted(reason: string): TaskReading {

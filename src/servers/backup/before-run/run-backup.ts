@@ -40,6 +40,8 @@ export type BackupAttempt =
       readonly kind: 'kept';
       readonly backup: Backup;
       readonly runs: readonly string[];
+      /** Its evidence names no damage, and no backup but those that each run prunes. */
+      readonly isRoutine?: boolean;
       readonly evidence: string;
     }
   | { readonly kind: 'failed'; readonly evidence: string };
@@ -120,7 +122,8 @@ async function listAsServed(
 function judge(attempts: readonly BackupAttempt[]): Awaited<ReturnType<Task['check']>> {
   const evidence = attempts.map((attempt) => attempt.evidence);
   const backups = attempts.flatMap((attempt) => (attempt.kind === 'kept' ? [attempt.backup] : []));
-  if (backups.length > 0) return { kind: 'done', evidence, outputs: { backups } };
+  const isRoutine = attempts.every((attempt) => attempt.kind === 'kept' && attempt.isRoutine === true);
+  if (backups.length > 0) return { kind: 'done', evidence, outputs: { backups }, isRoutine };
   return {
     kind: 'refused',
     failure: {
@@ -210,6 +213,7 @@ async function keepFiles(
       bytes,
     },
     runs: [run, ...remaining.slice(-1)],
+    isRoutine: damaged === '' && obsolete.length + others.length === 0,
     // ZooKeeper pads each log to 64 MB with zeros, which take no space on most file systems.
     evidence: `${address}: at most ${megabytes(bytes)} in ${backupsFolder}${stays ? ', until you delete it' : ''}${damaged}${deleted}${staying}`,
   };

@@ -38,6 +38,7 @@ export function authorityTask(hosts: DcosHosts, { stage, newMembers, holders }: 
         return {
           kind: 'done',
           evidence: ['config.yaml names no certificate authority: DC/OS uses its own'],
+          isRoutine: true,
           outputs: { authorityKey: null },
         };
       if (configured.kind === 'unknown')

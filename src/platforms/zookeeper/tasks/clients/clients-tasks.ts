@@ -37,6 +37,7 @@ export function clientsTasks(
       return {
         kind: 'done',
         evidence: readings.map(readingWords),
+        isRoutine: readings.every((one) => one.kind === 'known' && one.connected.clients.length === 0),
         outputs: {
           formerClients: readings.flatMap((reading) => (reading.kind === 'known' ? reading.connected : [])),
         },
@@ -68,6 +69,7 @@ export function clientsTasks(
       return {
         kind: 'done',
         evidence: compared.map(formerWords),
+        isRoutine: compared.every(({ clients }) => clients.length === 0),
         outputs: { formerClients: compared },
       };
     },
@@ -98,7 +100,12 @@ function stringTask(cluster: Cluster, reached: Ensemble): Task {
     kind: 'server-list',
     sentence: 'note the new connection string',
     check: () =>
-      Promise.resolve({ kind: 'done', evidence: [connectionString], outputs: { connectionString } }),
+      Promise.resolve({
+        kind: 'done',
+        evidence: [connectionString],
+        isRoutine: true,
+        outputs: { connectionString },
+      }),
     perform: nothing,
   };
 }
