@@ -53,13 +53,15 @@ function ownedSet() {
       return { kind: 'done', evidence: [] };
     },
   };
-  const platform = underOperator(hosts, { platformFor: () => plain } as unknown as LiveCluster).platformFor(
-    [],
-  );
+  const runTasks = () => ({ otherRecoveries: async () => [{ command: 'succession recover', purpose: '' }] });
+  const cluster = underOperator(hosts, { platformFor: () => plain, runTasks } as unknown as LiveCluster);
+  const platform = cluster.platformFor([]);
+  const tasks = cluster.runTasks({ to: [] } as never, []);
   return {
     scene,
     restart: (address: string, ignored: ActionContext['ignored'] = []) =>
       platform.perform({ kind: 'restart', address } as Action, { ...context, ignored }),
+    otherRecoveries: () => tasks.otherRecoveries?.({ run: '', clusterFile: '', signal, tasks: [] }),
     alarms: () => platform.furtherConditions({} as GateMoment, signal),
   };
 }
@@ -77,6 +79,15 @@ test.each([
   scene.state = state;
   expect(await restart('zk-1', ignored)).toMatchObject({ kind });
   expect(scene.acted).toEqual(kind === 'done' ? ['zk-1'] : []);
+});
+
+test('a stop because of the operator offers no other recovery', async () => {
+  const { scene, alarms, otherRecoveries } = ownedSet();
+  await alarms();
+  expect(await otherRecoveries()).toHaveLength(1);
+  scene.generation += 1;
+  await alarms();
+  expect(await otherRecoveries()).toEqual([]);
 });
 
 type Scene = ReturnType<typeof ownedSet>['scene'];

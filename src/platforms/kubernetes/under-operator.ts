@@ -28,6 +28,8 @@ interface OwnedSet {
   readonly owner: string;
   readonly readPause: ReadPause;
   readonly changes: ForeignChanges;
+  /** Whether the operator is the reason for which this process stops. */
+  hasStopped: boolean;
 }
 
 type Ignored = readonly IgnoredName[] | undefined;
@@ -37,7 +39,7 @@ export function underOperator(hosts: SetHosts, cluster: LiveCluster): LiveCluste
   const { owner } = hosts.found;
   if (owner === undefined) return cluster;
   const readPause = pauseReader(hosts.kubernetes, owner);
-  const set = { hosts, owner: ownerWords(owner), readPause, changes: foreignChanges() };
+  const set = { hosts, owner: ownerWords(owner), readPause, changes: foreignChanges(), hasStopped: false };
   const { recovery } = cluster;
   return {
     ...cluster,
@@ -108,6 +110,7 @@ async function guarded(
   work: () => Promise<Outcome>,
 ): Promise<Outcome> {
   const obstacle = await whyNotNow(set, ignored, signal);
+  set.hasStopped = obstacle !== null;
   if (obstacle !== null) return obstacle;
   set.changes.lend(pods);
   const outcome = await work();
@@ -137,6 +140,7 @@ async function changeAlarms(set: OwnedSet, signal: AbortSignal): Promise<readonl
   const answer = await set.hosts.view(signal, Infinity);
   const seen = answer.kind === 'failed' ? null : set.changes.in(answer.value);
   if (seen === null) return [];
+  set.hasStopped = true;
   return [
     {
       code: 'operator',
@@ -191,6 +195,8 @@ function guardedTasks(set: OwnedSet, tasks: RunTasks, plan: Plan): RunTasks {
     beforeRun: () => [pauseTask(set), ...tasks.beforeRun()],
     beforeStage: (stage) =>
       tasks.beforeStage(stage).map((task) => (podTasks.has(task.kind) ? guardedTask(task) : task)),
+    // Nothing is wrong with the data then, and another recovery can give up writes.
+    otherRecoveries: async (state) => (set.hasStopped ? [] : ((await tasks.otherRecoveries?.(state)) ?? [])),
     obstacle: async (ignored, signal) => {
       const pause = await set.readPause(signal);
       return isAccepted(pause, ignored) ? null : refusal(set, pause);

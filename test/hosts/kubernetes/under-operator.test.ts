@@ -4,7 +4,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
 import { type Maker, startOperator } from '../../../tools/kubernetes-lab/operator.js';
-import type { CommandEnd } from '../../support/commands/command.js';
+import { type CommandEnd, follow } from '../../support/commands/command.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 
 const lacking = whyNoKubernetes();
@@ -105,6 +105,10 @@ describe.skipIf(lacking !== null)(`under an operator${lacking === null ? '' : ` 
     expect(await zk.modes()).toEqual(['none', 'none', 'none']);
     await operator.want({ revision: 'newer' });
     const resumed = zk.begin('resume');
+    // kazoo gives up if no name resolves.
+    const resolve = 'for n in 0 1 2; do getent hosts zk-$n.zk-headless.twice.svc.cluster.local || exit; done';
+    const resolves = async () => (await follow(lab().spawn('client.sh', ['sh', '-c', resolve])).end).status;
+    await expect.poll(resolves, soon).toBe(0);
     const verdict = await zk.writer();
     await operator.wake();
     await type(await resumed.end, 4, 'pause-reconciliation=true');
