@@ -49,7 +49,7 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
           '--',
           'bash',
           '-c',
-          '. /scripts/common.sh; client reconfig "$@"',
+          '. /scripts/common.sh; DOMAIN=localhost client reconfig "$@"',
           '-',
           ...words,
         ),
@@ -73,7 +73,7 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
       expectWhole: async (pods = all) => {
         await zk.whenWhole(pods);
         const state = async () => {
-          const { verdict, conflicts, checks } = await zk.status();
+          const { verdict, conflicts, checks } = await zk.status('--deep');
           return { verdict, conflicts, faults: checks?.findings.filter(isListFault) };
         };
         const verdict = pods.length === 3 ? 'healthy' : 'at-risk';

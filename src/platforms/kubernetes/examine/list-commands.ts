@@ -33,6 +33,16 @@ export function javaClientCommand(server: JavaProcess, port: number): readonly s
   return [java, '-Xmx64m', '-cp', [...new Set(entries)].join(':'), ...main];
 }
 
+/**
+ * Pushes 600 writes that fail through the leader, which keeps its last 500 transactions in memory (`commitLogCount`). If it has
+ * been an observer since its start, those of that time have the zxid 0. It then sends an empty server only the later
+ * transactions, and no snapshot (`LearnerHandler.syncFollower`, seen on 3.9.3).
+ */
+export function renewLogScript(client: readonly string[]): string {
+  const words = client.map((word) => inScript(word)).join(' ');
+  return `yes "set /zookeeper/absent 0" | head -n 600 | ${words} 2>&1 | grep -c "Node does not exist"`;
+}
+
 /** The words of a shell that gives a pod this list. `zoo.cfg` names the new file, and the former one stays. */
 export function writeListScript(servers: PodServers, entries: readonly ListEntry[]): string {
   const path = plainListPath(servers);

@@ -66,6 +66,7 @@ function stepsOf(findings: readonly MemberFinding[]): readonly string[] {
   return findings
     .flatMap(({ byHand }) => byHand?.lines ?? [])
     .map((line) => {
+      if (line.includes('/zookeeper/absent')) return 'renew';
       const [, change, id, role = ''] =
         /reconfig -(\w+) '?(?:server\.)?([\d,]+)(?:.*(:\w+);)?/.exec(line) ?? [];
       if (change !== undefined) return `${change} ${id}${role}`;
@@ -165,7 +166,9 @@ test.each<[string, State[], string[], string[]]>([
 ])('%s', (_, states, faults, steps) => {
   const findings = findingsOf(states);
   expect(findings.map(({ code, host }) => `${code} ${host}`)).toEqual(faults);
-  expect(stepsOf(findings)).toEqual(steps);
+  // No pod starts empty before the leader has renewed its transactions in memory.
+  const startsEmpty = steps.includes('kill') || steps.includes('replace');
+  expect(stepsOf(findings)).toEqual(startsEmpty ? ['renew', ...steps] : steps);
 });
 
 test('without a quorum, pods that have left a claim return before any recovery', () => {

@@ -32,6 +32,7 @@ import {
   javaClientCommand,
   execLine,
   type JavaProcess,
+  renewLogScript,
   secondPodLines,
   setAsideScript,
   writeListScript,
@@ -162,13 +163,13 @@ function wayOf(facts: ListFacts, fault: ListFault): Way {
   const history = others.find((one) => hasOtherHistory(one) && !isAlone(comparison, one.host));
   if (history !== undefined) return { remedy: `first decide which data are right: see ${history.code}` };
   if (!comparison.isServed) return wayWithoutQuorum(facts, fault);
-  const reconfig = reconfigOf(facts);
-  if (reconfig === null) return { remedy: `repeat the command when ${comparison.holder} can be read` };
-  if (fault.code !== 'entry-without-pod') return wayOfPod(facts, fault.code, fault.pod, reconfig);
+  const leader = leaderCommands(facts);
+  if (leader === null) return { remedy: `repeat the command when ${comparison.holder} can be read` };
+  if (fault.code !== 'entry-without-pod') return wayOfPod(facts, fault.code, fault.pod, leader);
   const gone = comparison.faults.flatMap((one) => (one.code === 'entry-without-pod' ? one.entry : []));
   return {
     purpose: `take ${formatList(gone.map(({ pod }) => pod))} out of the server list`,
-    lines: [reconfig('-remove', gone.map(({ id }) => id).join())],
+    lines: [leader.reconfig('-remove', gone.map(({ id }) => id).join())],
   };
 }
 
@@ -176,14 +177,21 @@ function isAlone({ faults }: ListComparison, host: Address | null): boolean {
   return faults.some(({ code, pod }) => code === 'own-ensemble' && pod === host);
 }
 
-type Reconfig = (option: '-add' | '-remove', value: string) => string;
+interface LeaderCommands {
+  readonly reconfig: (option: '-add' | '-remove', value: string) => string;
+  /** Must come before a pod starts empty. */
+  readonly renewLog: string;
+}
 
 /** Null: the leader's process was not read. */
-function reconfigOf({ cluster, comparison: { holder }, pods }: ListFacts): Reconfig | null {
+function leaderCommands({ cluster, comparison: { holder }, pods }: ListFacts): LeaderCommands | null {
   const process = pods.find(({ pod }) => pod === holder)?.process ?? null;
   if (process === null || cluster.found.servers === null) return null;
   const client = javaClientCommand(process, cluster.found.servers.clientPort);
-  return (option, value) => execLine(cluster, holder, ...client, 'reconfig', option, value);
+  return {
+    reconfig: (option, value) => execLine(cluster, holder, ...client, 'reconfig', option, value),
+    renewLog: execLine(cluster, holder, 'sh', '-c', renewLogScript(client)),
+  };
 }
 
 /** The claims of pods that have gone can have writes that no other pod has, so their return comes before a recovery. */
@@ -207,7 +215,12 @@ function wayWithoutQuorum({ cluster, view, comparison, withClaim }: ListFacts, f
   };
 }
 
-function wayOfPod(facts: ListFacts, code: ListFault['code'], name: Address, reconfig: Reconfig): Way {
+function wayOfPod(
+  facts: ListFacts,
+  code: ListFault['code'],
+  name: Address,
+  { reconfig, renewLog }: LeaderCommands,
+): Way {
   const { cluster, comparison, pods } = facts;
   const { list } = comparison;
   const own = pods.find(({ pod }) => pod === name);
@@ -242,10 +255,12 @@ function wayOfPod(facts: ListFacts, code: ListFault['code'], name: Address, reco
   const entry = listed ?? (needsItsVote ? entryFor(list, { ...asVoter, role: 'observer' }) : asVoter);
   const entries = [...list.entries.filter(({ pod }) => pod !== name), entry].toSorted((a, b) => a.id - b.id);
   const way = newStart(facts, code, own, entries);
-  if (listed !== undefined || 'remedy' in way) return way;
+  if ('remedy' in way || (code === 'stale-list' && own.server === 'serves')) return way;
+  const addition = listed === undefined ? [reconfig('-add', entryLine(entry))] : [];
+  const purpose = listed === undefined ? `add ${name} to the server list, and ${way.purpose}` : way.purpose;
   return {
-    purpose: `add ${name} to the server list, and ${way.purpose}`,
-    lines: [reconfig('-add', entryLine(entry)), ...way.lines],
+    purpose: `${purpose}. The first command changes no znode, and makes the leader send all its data`,
+    lines: [renewLog, ...addition, ...way.lines],
   };
 }
 
