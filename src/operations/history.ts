@@ -22,7 +22,7 @@ import {
 } from '../servers/storage/timeline/read-timeline.js';
 import type { SessionLine } from '../servers/storage/timeline/session-lines.js';
 import { usualClusterFile } from './cluster/cluster-file.js';
-import { type ListedSource, type OpenedSource, openSource, sourceFields } from './inspection/open-source.js';
+import { type ListedSource, type OpenedSource, listSource, sourceFields } from './inspection/open-source.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
 import type { Operator } from './operator.js';
 import { type Failed, notAsExpected, refuseIfAborted } from './problem.js';
@@ -56,7 +56,7 @@ export function history(options: HistoryOptions, operator: Operator = {}): Promi
     const now = Date.now();
     const path = restoredPathOf(fields.path, []);
     const moments = timeSpanOf(fields.since, fields.until, now);
-    const source = await openSource(context, fields, now);
+    const source = await listSource(context, fields, now);
     const { details, limit } = fields;
     const reserved = ['/zookeeper', source.ownNode];
     const disk = await readBestDisk(context, source, {

@@ -43,8 +43,9 @@ test('it counts what the server has counted, and prints no value and no hash', a
   expect(summary.znode).not.toHaveProperty('value');
 });
 
+const field = (text: string): Buffer => Buffer.from(`\0\0\0${String.fromCodePoint(text.length)}${text}`);
+
 test('an ACL shows no hash and no id of an unknown scheme', async () => {
-  const field = (text: string): Buffer => Buffer.from(`\0\0\0${String.fromCodePoint(text.length)}${text}`);
   const entries = [
     ['digest', 'app:HASH'],
     ['token', 'HASH:HASH'],

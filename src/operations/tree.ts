@@ -15,8 +15,8 @@ import type { AclEntry } from '../servers/storage/formats/transaction-format.js'
 import { OneZnode, type ZnodeDetails } from '../servers/storage/tree/one-znode.js';
 import { type FullZnode, isInOrAbove, readZnodes } from '../servers/storage/tree/read-znodes.js';
 import { type SizedPath, type Usage, UsageCount } from '../servers/storage/tree/subtree-usage.js';
-import { openSource, sourceFields } from './inspection/open-source.js';
-import { readState, type TreeState } from './inspection/read-state.js';
+import { listSource, sourceFields } from './inspection/open-source.js';
+import { readTreeState, type TreeState } from './inspection/read-state.js';
 import { commonFields, lineSchema, operate, type OperationContext } from './operate.js';
 import type { Operator } from './operator.js';
 import { type Failed, notAsExpected, type ProblemError, refuseIfAborted } from './problem.js';
@@ -44,8 +44,8 @@ export type TreeOutcome = { readonly kind: 'read'; readonly tree: TreeSummary } 
 export function tree(options: TreeOptions = {}, operator: Operator = {}): Promise<TreeOutcome> {
   return operate(requestSchema, options, operator, async (context, request) => {
     const top = storedPath(restoredPathOf(request.path, []));
-    const source = await openSource(context, request, Date.now());
-    const state = await readState(context, source);
+    const source = await listSource(context, request, Date.now());
+    const state = await readTreeState(context, source);
     const { usage, named, ancestor, details, fault } = await readUsage(context, state, top);
     const damages = [state.damage, fault].filter((damage) => damage !== null);
     const words = capital(recoverySourceWords(state.place));
@@ -56,10 +56,6 @@ export function tree(options: TreeOptions = {}, operator: Operator = {}): Promis
       ...state.warnings,
     ]);
     if (usage === null || named === null) throw noZnode(request, top, ancestor, { ...state, warnings });
-    const withClientPath = <Item extends SizedPath>(item: Item): Item => ({
-      ...item,
-      path: clientPath(item.path),
-    });
     const summary: TreeSummary = {
       schema: 'succession.tree/1',
       source: state.place,
@@ -114,6 +110,11 @@ async function readUsage({ say, signal }: OperationContext, state: TreeState, to
   return { ...found, usage: count.finish(), details: observer.details, fault };
 }
 
+const withClientPath = <Item extends SizedPath>(item: Item): Item => ({
+  ...item,
+  path: clientPath(item.path),
+});
+
 function subtreeOf({ path, znodes, bytes, ephemerals, heapBytes, children }: Usage): Subtree {
   return { path: clientPath(path), znodes, bytes, ephemerals, heapBytes, children };
 }
@@ -166,9 +167,10 @@ function shownEntry({ scheme, id, permissions }: AclEntry): TreeSummary['znode']
   };
 }
 
+const optionsOf = (values: Record<string, string | undefined>): readonly string[] =>
+  Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [`--${name}`, value]));
+
 function noZnode(request: TreeRequest, top: string, ancestor: string, state: TreeState): ProblemError {
-  const optionsOf = (values: Record<string, string | undefined>): readonly string[] =>
-    Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [`--${name}`, value]));
   const source = optionsOf({
     cluster: request.cluster,
     'from-disk': request.fromDisk,

@@ -62,7 +62,7 @@ export interface OpenedSource {
 }
 
 /** `now`: from then a time such as `5m` counts. Throws a `ProblemError`. */
-export async function openSource(
+export async function listSource(
   context: OperationContext,
   fields: SourceFields,
   now: number,

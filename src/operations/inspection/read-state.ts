@@ -31,7 +31,7 @@ export interface TreeState extends ListedSource {
 }
 
 /** Throws a `ProblemError` if no disk has anything of that moment. */
-export async function readState(context: OperationContext, source: OpenedSource): Promise<TreeState> {
+export async function readTreeState(context: OperationContext, source: OpenedSource): Promise<TreeState> {
   const { before } = source.wanted;
   const target = before?.kind === 'deletion' ? await deletionTarget(context, source, before) : before;
   const [damaged, misses]: [TreeState[], string[]] = [[], []];

@@ -3,6 +3,8 @@
 import { compact } from '../../model/compact.js';
 import { bytesWords, capital } from '../../model/wording.js';
 import { recoverySourceWords, timeWords, transactionWords } from '../../planner/recovery/recovery-wording.js';
+import { parentPath } from '../../servers/storage/formats/transaction-format.js';
+import { isInSubtree } from '../../servers/storage/tree/read-znodes.js';
 import { defaultPacketBytes } from '../../servers/storage/tree/subtree-usage.js';
 import { type Block, type Document, paragraph, span, table } from '../text/document.js';
 import type { Subtree, TreeSummary } from './tree-schema.js';
@@ -38,7 +40,7 @@ const sizeWords = (bytes: number): string =>
       : bytesWords(bytes);
 const shareWords = (part: Subtree, total: Subtree): string =>
   `${Math.round((100 * part.heapBytes) / total.heapBytes)} %`;
-const isBelow = ({ path }: Subtree, other: Subtree): boolean => path.startsWith(`${other.path}/`);
+const isBelow = (one: Subtree, other: Subtree): boolean => one !== other && isInSubtree(one.path, other.path);
 
 /** The deepest subtree that has more than half of all. */
 function massBlocks({ total, subtrees }: TreeSummary): readonly Block[] {
@@ -69,12 +71,11 @@ function listBlocks({ longLists }: TreeSummary, hasDetails: boolean): readonly B
 
 /** The largest ones. A subtree that is nearly all of its parent stands for it, so depth costs no lines. */
 function fittingSubtrees({ total, subtrees }: TreeSummary): readonly Subtree[] {
-  const depthOf = ({ path }: Subtree): number => (path === '/' ? 1 : path.split('/').length);
-  const parentOf = ({ path }: Subtree): string => path.slice(0, path.lastIndexOf('/'));
-  const families = Map.groupBy(subtrees, parentOf);
+  const families = Map.groupBy(subtrees, ({ path }) => parentPath(path));
   const wanted = subtrees.filter((one) => {
-    if (depthOf(one) === depthOf(total) + 1) return true;
-    const rank = families.get(parentOf(one))?.indexOf(one) ?? 0;
+    const parent = parentPath(one.path);
+    if ((parent || '/') === total.path) return true;
+    const rank = families.get(parent)?.indexOf(one) ?? 0;
     const [largest] = families.get(one.path) ?? [];
     const isPassage = largest !== undefined && largest.heapBytes >= 0.9 * one.heapBytes;
     return rank < short.ofOneParent && one.heapBytes >= short.leastShare * total.heapBytes && !isPassage;

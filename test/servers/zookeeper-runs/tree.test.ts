@@ -34,7 +34,7 @@ async function classesOf(version: string, compression: string) {
   const { java, classPath } = found.distribution;
   const settings = ['snapCount=200', 'preAllocSize=64', 'forceSync=no', 'extendedTypesEnabled=true']
     .concat(compression === '' ? [] : `snapshot.compression.method=${compression}`)
-    .map((setting) => `-Dzookeeper.${setting}`);
+    .map((one) => `-Dzookeeper.${one}`);
   const options = [
     ...settings,
     '-Dfile.encoding=UTF-8',
@@ -146,7 +146,10 @@ test('on hosts it reads a follower, and needs no quorum', { timeout: 600_000 }, 
 
   await expectDeletionSeen(lab.command, '/jobs', 2);
   const leader = await lab.leaderOf(members);
-  expect((await summaryOf()).source).toEqual({ kind: 'disk', host: expect.not.stringMatching(leader) });
+  expect((await summaryOf()).source).toEqual({
+    kind: 'disk',
+    host: expect.not.stringMatching(leader) as string,
+  });
   expect((await summaryOf('--from-disk', leader)).source).toEqual({ kind: 'disk', host: leader });
   const program = join(import.meta.dirname, '../../../bin/succession');
   const args = ['tree', '/limit', '--before', before, '--value', '--cluster', lab.lab.clusterFile];

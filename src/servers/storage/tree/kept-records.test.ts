@@ -25,7 +25,7 @@ function logsReadAgain(files: Files, top: string, cut: bigint, snapshot: bigint 
       return disk.open(file, range);
     };
     const direct = await readSubtree(disk.open, content.needed, top);
-    expect(direct).toMatchObject({ kind: 'read', znodes: expect.arrayContaining([expect.anything()]) });
+    expect(direct).toHaveProperty('znodes.0.path', '');
     expect(await readSubtree(open, content.needed, top, keptRecords(disk, top))).toEqual(direct);
     expect(content.needed.map(keptRecords({ name: 'zk2' }, top))).toEqual(content.needed.map(() => null));
     return logs;
