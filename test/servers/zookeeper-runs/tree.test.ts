@@ -96,7 +96,8 @@ async function expectSame(all: readonly Loaded[], options: TreeOptions): Promise
 }
 
 test.for([
-  ['3.4.14', '', 1],
+  // The client of 3.4.14 finds no server from Java 14 on (ZOOKEEPER-3779).
+  ['3.4.10', '', 1],
   ['3.8.0', 'gz', 2],
   ['3.10.0', 'snappy', 3],
   ['3.10.0', '', 4],

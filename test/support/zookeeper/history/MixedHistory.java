@@ -48,8 +48,6 @@ public class MixedHistory {
   }
 
   static void write(File folder, long seed) throws Exception {
-    // With SASL, the client of 3.4 finds no server from Java 14 on (ZOOKEEPER-3779).
-    System.setProperty("zookeeper.sasl.client", "false");
     ServerCnxnFactory port = ServerCnxnFactory.createFactory(new InetSocketAddress("127.0.0.1", 0), 100);
     port.startup(new ZooKeeperServer(folder, folder, 2000));
     String address = "127.0.0.1:" + port.getLocalPort();
