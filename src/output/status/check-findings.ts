@@ -72,7 +72,7 @@ const withOwnRemedy: readonly MemberFinding['code'][] = [
 export function findingBlocks(
   checks: MemberChecks,
   details: boolean,
-  scope: string = scopeSentence(checks),
+  scope: readonly string[] = details || !isUsualScope(checks) ? [scopeSentence(checks)] : [],
 ): readonly Block[] {
   const groups = new Map<string, MemberFinding[]>();
   for (const [index, finding] of unreadFirst(checks.findings).entries()) {
@@ -89,7 +89,7 @@ export function findingBlocks(
   const closing = [
     ...(hidden.length === 0 ? [] : [`Also found: ${formatList([...new Set(hidden)])}. Add --details.`]),
     ...notComparedWords(checks).map((clause) => `Not compared: on ${clause}.`),
-    scope,
+    ...scope,
   ];
   return [...shown.flatMap(blocksOf), list(closing)];
 }
@@ -138,6 +138,10 @@ export function comparisonSentences({
     case 'nothing':
       return 'The data of the members were not compared.';
   }
+}
+
+function isUsualScope({ dataCompared, isDeep }: MemberChecks): boolean {
+  return dataCompared === 'digests' && !isDeep;
 }
 
 function scopeSentence(checks: MemberChecks): string {

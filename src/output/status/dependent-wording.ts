@@ -52,16 +52,19 @@ export function dependentToleranceWords({ services, writes, members }: ClusterSt
     case 'no':
       return {
         tone: 'bad',
-        text: `Tolerates no failure: ZooKeeper accepts writes, but ${service} does not.`,
+        text: `The cluster tolerates no failure: ZooKeeper accepts writes, but ${service} does not.`,
       };
     case 'unknown':
-      return { tone: 'warn', text: `Perhaps tolerates no failure: it is unknown whether ${service} works.` };
+      return {
+        tone: 'warn',
+        text: `The cluster perhaps tolerates no failure: it is unknown whether ${service} works.`,
+      };
     case 'yes': {
       const isWeaker = members.some(
         ({ address, mode }) => mode !== null && findings.some(({ host }) => (host ?? address) === address),
       );
       return isWeaker && failureTolerance === 0
-        ? { tone: 'warn', text: `Tolerates no failure: the next one can stop ${service}.` }
+        ? { tone: 'warn', text: `The cluster tolerates no failure: the next one can stop ${service}.` }
         : null;
     }
   }

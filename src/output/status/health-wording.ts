@@ -86,17 +86,17 @@ export function failureToleranceWords(
   if (unreachable.length + unread.length > 0) {
     const least = Math.max(0, failureTolerance ?? 0);
     const verdict =
-      least === 0 ? 'Perhaps tolerates no failure' : `Tolerates at least ${failureWords(least)}`;
+      least === 0 ? 'perhaps tolerates no failure' : `tolerates at least ${failureWords(least)}`;
     const verb = unreachable.length === 1 ? 'serves' : 'serve';
     const doubt =
       unreachable.length > 0
         ? `${formatList(unreachable)} ${verb}`
         : `${formatList(unread)} could start again`;
-    return { tone: 'warn', text: `${verdict}: it is unknown whether ${doubt}.` };
+    return { tone: 'warn', text: `The ensemble ${verdict}: it is unknown whether ${doubt}.` };
   }
   if (failureTolerance === null || failureTolerance <= 0)
-    return { tone: 'warn', text: 'Tolerates no failure: the next one can stop all writes.' };
-  return { tone: 'good', text: `Tolerates ${countWords(failureTolerance, 'failure')}.` };
+    return { tone: 'warn', text: 'The ensemble tolerates no failure: the next one can stop all writes.' };
+  return { tone: 'good', text: `The ensemble tolerates ${countWords(failureTolerance, 'failure')}.` };
 }
 
 /** A contradiction between servers, in a sentence. */

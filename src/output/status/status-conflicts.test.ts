@@ -52,7 +52,7 @@ const other = list('10.0.0.1', '10.0.0.2', '10.0.0.9');
 test('members that agree are healthy', () => {
   const status = statusOf({ [a]: follower, [b]: follower, [c]: leader });
   expect(status).toMatchObject({ leader: c, failureTolerance: 1, writes: 'yes', conflicts: [] });
-  expect(documentText(statusDocument(status), plainPalette)).toContain('Tolerates 1 failure.');
+  expect(documentText(statusDocument(status), plainPalette)).toContain('The ensemble tolerates 1 failure.');
 });
 
 test('members that close the connection without an answer can serve', () => {
@@ -89,7 +89,7 @@ test('two leaders, one of them standalone, are both named', () => {
     plainPalette,
   );
   expect(text).toContain(`${b} and ${c}`);
-  expect(text).not.toMatch(/Tolerates/);
+  expect(text).not.toMatch(/tolerates/);
 });
 
 test.each([

@@ -50,7 +50,7 @@ test('Exhibitor, Mesos and the agents are shown beside ZooKeeper, and a missing 
   expect(documentText(statusDocument({ ...status, services }), plainPalette)).toBe(
     [
       'west: 10.0.0.1 leads',
-      'Tolerates no failure: the next one can stop all writes.',
+      'The ensemble tolerates no failure: the next one can stop all writes.',
       '',
       'id  address   role      epoch  version  starts at boot  exhibitor  mesos',
       ' 1  10.0.0.1  leader        4  3.4.8    yes             serving    elected, recovered',

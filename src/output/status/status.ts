@@ -13,16 +13,7 @@ import { observersIn } from '../../engine/observe/observers.js';
 import type { ServiceStatus } from '../../engine/contract/service-status.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { ClusterSnapshot } from '../../engine/observe/cluster-snapshot.js';
-import {
-  type Block,
-  type Document,
-  list,
-  section,
-  type Span,
-  span,
-  table,
-  verbatim,
-} from '../text/document.js';
+import { type Block, type Document, list, section, type Span, span, table } from '../text/document.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { ChangeUnderWay } from './change-under-way.js';
 import { dependentNotes, dependentToleranceWords } from './dependent-wording.js';
@@ -284,7 +275,7 @@ function checkBlocks(status: ClusterStatus, details: boolean): readonly Block[] 
   if (checks === undefined) return [];
   return portsOnly === undefined
     ? findingBlocks(withoutSilent(status, checks), details)
-    : [...findingBlocks(checks, details, comparisonSentences(checks)), list([notReadWords(status)])];
+    : [...findingBlocks(checks, details, [comparisonSentences(checks)]), list([notReadWords(status)])];
 }
 
 /** `serviceNotes` says why a host does not answer at all. */
@@ -388,7 +379,7 @@ function changeNotes({ run, change, platform = 'zookeeper' }: ClusterStatus): re
 function supportLine({ endOfSupport: ended, checks }: ClusterStatus): readonly Block[] {
   if (ended === undefined || checks === undefined) return [];
   return [
-    verbatim([
+    list([
       `Apache ended the support of ZooKeeper ${ended.series} on ${ended.date}: it gets no security fixes.`,
     ]),
   ];
@@ -404,7 +395,7 @@ function releaseLine({ members, checks, platform = 'zookeeper' }: ClusterStatus)
     upgrade || replicas
       ? `${firstReleaseWithoutLoss} has no known loss: succession help ${upgrade ? 'upgrade' : 'kubernetes'}`
       : `Only an upgrade of ${traitsOf(platform).title} brings another release.`;
-  return [verbatim([`${hazardWords(loss)}. ${way}`])];
+  return [list([`${hazardWords(loss)}. ${way}`])];
 }
 
 /** A run passes through this state. */

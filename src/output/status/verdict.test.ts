@@ -45,7 +45,7 @@ test('an unread member is named first, and does not count', () => {
   expect(status.failureTolerance).toBe(0);
   expect(documentText(statusDocument(status), plainPalette).split('\n').slice(1, 3)).toEqual([
     'Unknown: zk1 was not read.',
-    'Perhaps tolerates no failure: it is unknown whether zk1 could start again.',
+    'The ensemble perhaps tolerates no failure: it is unknown whether zk1 could start again.',
   ]);
 });
 
@@ -76,14 +76,16 @@ test.each([
   ['3.9.3', 'zookeeper', [on('bad-release')], null],
   ['3.9.4', 'zookeeper', [], null],
 ] as const)(
-  'a known loss of %s on %s takes one line, and is no defect',
+  'a known loss of %s on %s stands once, fits the window, and is no defect',
   (version, platform, findings, line) => {
     const members = sampleStatus().members.map((member) => Object.assign(member, { version }));
     const status = sampleStatus(findings, {}, { members, platform });
     const lines = documentText(statusDocument(status), plainPalette, 80).split('\n');
-    expect(lines.filter((one) => one.includes('lose writes'))).toEqual(
+    const items = lines.join('\n').replaceAll('\n    ', ' ').split('\n');
+    expect(items.filter((one) => one.includes('lose writes'))).toEqual(
       line ? [expect.stringMatching(line)] : [],
     );
+    expect(lines.filter((one) => one.length > 80 && !one.startsWith('  next: '))).toEqual([]);
     expect(judgeStatus(status)).toEqual({ verdict: 'healthy', reasons: [] });
   },
 );

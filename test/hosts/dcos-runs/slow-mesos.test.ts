@@ -30,7 +30,7 @@ async function slowLab(version: string): Promise<DcosLab> {
   onTestFinished(() => lab.end());
   await expect
     .poll(async () => (await lab.cli('status')).out, { timeout: 120_000, interval: 2000 })
-    .toContain('Tolerates 1 failure');
+    .toContain('The ensemble tolerates 1 failure');
   for (const master of old) await lab.on(master, slowStart);
   return lab;
 }
@@ -75,6 +75,6 @@ describe.skipIf(whyNoHosts() !== null)('no leader waits in vain for its replicas
     expect(await runInLab(lab.folder, [process.execPath, '--import', 'tsx', program, ...old])).toBe(0);
     const out = await expand(lab, '--no-shortcuts');
     expect(out).toContain('restarting the Mesos master');
-    expect((await lab.cli('status')).out).toContain('Tolerates 2 failures');
+    expect((await lab.cli('status')).out).toContain('The ensemble tolerates 2 failures');
   });
 });

@@ -31,7 +31,7 @@ describe.skipIf(lacking !== null)(`old layouts${lacking === null ? '' : ` (${lac
     await hosts.cli('init', 'zk1', '--name', name, ...access);
     await expect
       .poll(async () => (await hosts.cli('status', '--cluster', file)).out, { timeout: 60_000 })
-      .toContain('Tolerates 1');
+      .toContain('The ensemble tolerates 1');
     return ['--cluster', file];
   };
 

@@ -110,7 +110,7 @@ describe.runIf(whyNoHosts() === null)('on real hosts', () => {
     for (const name of ['zk1', 'zk2', 'zk3'])
       expect(await hosts.on(name, `${shell} getAllChildrenNumber /app`), name).toMatch(/^50$/m);
     const status = await hosts.cli('status', '--cluster', fileOf('alone'));
-    expect(status.out).toContain('Tolerates 1 failure');
+    expect(status.out).toContain('The ensemble tolerates 1 failure');
   });
 
   test('a member of that ensemble is left alone when another cluster names it by mistake', async () => {

@@ -1,4 +1,4 @@
-// "Tolerates 1 failure" is tested by the failure itself: each member is killed in turn, and kazoo must still write.
+// "The ensemble tolerates 1 failure" is tested by the failure itself: each member is killed in turn, and kazoo must still write.
 // @module-tag sweep
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -75,7 +75,9 @@ describe.skipIf(lacking !== null)(
       await begin();
       try {
         await zk.hosts.on(host, causes.get(change) ?? expect.fail(change));
-        const isTolerant = (await zk.cli('status', '--deep')).out.includes('Tolerates 1 failure');
+        const isTolerant = (await zk.cli('status', '--deep')).out.includes(
+          'The ensemble tolerates 1 failure',
+        );
         expect(isTolerant ? await firstHarm() : null).toBeNull();
         expect(isTolerant).toBe(change in harmless);
       } finally {

@@ -51,7 +51,7 @@ async function statusWith(states: readonly State[], unseenWrite?: UnseenWrite) {
 }
 
 test.each<[string, State[], string, number, RegExp]>([
-  ['all work', [leads, votes, votes], 'healthy', 1, /Tolerates 1 failure/],
+  ['all work', [leads, votes, votes], 'healthy', 1, /The ensemble tolerates 1 failure/],
   ['a stuck leader', [stuck, votes, votes], 'failing', 0, /systemctl restart dcos-mesos-master` on zk1/],
   ['a leader whose first write hangs', [fetched, votes, votes], 'failing', 0, /can't write to its registry/],
   ['an empty replica', [leads, empty, votes], 'at-risk', 0, /registrar log has not recovered on zk2/],

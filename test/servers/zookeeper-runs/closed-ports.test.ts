@@ -43,6 +43,6 @@ test.each([{ closed: members }, { closed: ['10.0.0.1'] }])(
 test('status gives the least failure tolerance', async () => {
   expect(await withClosed(['10.0.0.1'], 'status')).toMatchObject({
     status: 0,
-    out: expect.stringContaining('Perhaps tolerates no failure') as string,
+    out: expect.stringContaining('The ensemble perhaps tolerates no failure') as string,
   });
 });

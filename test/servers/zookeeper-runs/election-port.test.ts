@@ -84,7 +84,7 @@ test('it does not count for the failure tolerance, and the printed restart repai
   await begin(three);
   expect(await closePorts(zk3)).toEqual(['election-port-closed']);
   const shown = await run(lab.home, 'status', ...cluster());
-  expect(shown.out).not.toContain('Tolerates 1 failure');
+  expect(shown.out).not.toContain('The ensemble tolerates 1 failure');
   await typeOffered(lab.home, shown.out, `apply --restart ${zk3}`, '--yes');
   await survivesKillOfLeader(1);
 });

@@ -58,7 +58,7 @@ test.each(
   const addresses = members.map((address) => dialAddress(lab.lab.cluster, address));
   const found = await run(lab.home, 'init', ...addresses, '--output-file', join(lab.home, 'found.yaml'));
   expect(found.status, found.err).toBe(0);
-  expect(found.out).toContain('Tolerates 1 failure');
+  expect(found.out).toContain('The ensemble tolerates 1 failure');
   const replace = ['--replace', `10.0.0.2=${newMember}`];
   for (const command of [['status'], ['plan', ...replace]]) {
     const seen = await run(lab.home, ...command, ...cluster);

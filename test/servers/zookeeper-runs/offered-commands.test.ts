@@ -120,7 +120,7 @@ test.each(
     '--no-backup',
   );
   await lab.expectNodes(members, '/before', 10);
-  expect((await lab.command('status')).out).toContain('Tolerates 1 failure');
+  expect((await lab.command('status')).out).toContain('The ensemble tolerates 1 failure');
 });
 
 test('a member that a rollback has given up comes back with its data, and starts at boot again', async () => {

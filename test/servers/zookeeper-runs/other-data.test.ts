@@ -66,13 +66,13 @@ async function expectOtherData(odd: string): Promise<void> {
   const status = await cli('status');
   expect(status.status, status.out).toBe(5);
   expect(status.out).toContain(`${odd} has other data`);
-  expect(status.out).toContain('Tolerates no failure');
+  expect(status.out).toContain('The ensemble tolerates no failure');
 }
 
 async function expectRepair(...change: readonly string[]): Promise<void> {
   const end = await cli('apply', ...change, '--yes');
   expect(end.status, end.err).toBe(0);
-  const status = await cli('status');
+  const status = await cli('status', '--details');
   expect(status.status, status.out).toBe(0);
   expect(status.out).toContain('compared by their digests');
 }

@@ -98,7 +98,7 @@ test('init accepts it, and it grows with all its data, but only with consent', a
   const init = await run(lab.home, 'init', view(zk1).dial, '--output-file', join(lab.home, 'found.yaml'));
   expect(init.status, init.err).toBe(0);
   expect(init.out).toContain('runs standalone');
-  expect(init.out).toContain('Tolerates no failure');
+  expect(init.out).toContain('The ensemble tolerates no failure');
 
   const unconfirmed = await run(lab.home, ...apply('--add', zk2, '--add', zk3, '--yes'));
   expect(unconfirmed.status).toBe(2);

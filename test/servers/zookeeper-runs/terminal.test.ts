@@ -67,7 +67,7 @@ async function untilLeads(member: string): Promise<void> {
     const isWhole = (await status.end) === 0;
     const text = (await status.screen.lines()).join('\n');
     const leader = /(\S+) leads$/m.exec(text)?.[1];
-    if (isWhole && text.includes('Tolerates 1 failure') && leader === member) return;
+    if (isWhole && text.includes('The ensemble tolerates 1 failure') && leader === member) return;
     if (leader === undefined || leader === member) continue;
     await succession('lab', 'kill', leader).end;
     await succession('lab', 'start', leader).end;

@@ -168,7 +168,7 @@ test('the text names only the load that is alarming, and claims no tolerance wit
   const text = end.out.replaceAll(/\s+/g, ' ');
   expect(text.match(/High load on \S+/g)).toEqual([`High load on ${busy}:`]);
   expect(text).toMatch(/300 requests waited.*Not read: .*the server list.* init 127\.88\.1\.1/);
-  expect(text).not.toMatch(/Tolerates|Healthy|--deep/);
+  expect(text).not.toMatch(/tolerates|Healthy|--deep/);
 });
 
 test('the answer of another service stays text', async () => {
