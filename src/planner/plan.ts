@@ -348,7 +348,7 @@ export const planSchema = z.object({
    */
   clientAddresses: z.record(z.string(), z.string()).optional(),
   /** Members that recent runs have added. Clients may not know them yet. Absent: none. */
-  recentMembers: addresses.optional(),
+  recentMembers: z.array(address).readonly().optional(),
   stages: z.array(stageSchema).readonly(),
   /** What `succession restore` writes. Such a plan has no stages, and at least the version 10. */
   restore: restoreSchema.optional(),

@@ -10,7 +10,7 @@ import { hostScript } from '../../../servers/member/host-script.js';
 import { type ApiAnswer, apiPath, askApi } from '../api/kubectl.js';
 import type { Pod } from '../api/objects.js';
 import type { SetView } from '../api/read-set.js';
-import { changeSince, inputSchema, inputsOf, type PodInput, unseenInputOf } from './pod-inputs.js';
+import { changeSince, podInputSchema, inputsOf, type PodInput, unseenInputOf } from './pod-inputs.js';
 import { hasHold, hasOldTemplate, podState } from './pod-state.js';
 import type { SetHosts } from './set-hosts.js';
 
@@ -40,7 +40,7 @@ export async function newPodNeeds(
   const read = ({ kind, name }: PodInput): Promise<InputAnswer> =>
     requests.getOrInsertComputed(
       apiPath(place, `${kind.toLowerCase()}s/${encodeURIComponent(name)}`),
-      (path) => askApi({ place, signal }, 'get', path, inputSchema),
+      (path) => askApi({ place, signal }, 'get', path, podInputSchema),
     );
   const needOf = async (address: Address, pod: Pod): Promise<NewPodNeed | undefined> => {
     if (hasOldTemplate(view, address)) return { kind: 'template', reason: 'the template has changed' };
@@ -61,7 +61,7 @@ export async function newPodNeeds(
   return new Map((await Promise.all(entries)).flat());
 }
 
-type InputAnswer = ApiAnswer<z.infer<typeof inputSchema>>;
+type InputAnswer = ApiAnswer<z.infer<typeof podInputSchema>>;
 
 function needFor(pod: Pod, { kind, name, isOptional }: PodInput, answer: InputAnswer): NewPodNeed | null {
   const input = `the ${kind} ${oneLine(name)}`;

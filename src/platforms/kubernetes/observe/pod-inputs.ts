@@ -50,7 +50,7 @@ export function inputsOf({ containers, initContainers, volumes }: PodSpec): read
 }
 
 /** Only the metadata, so that no value of a Secret is kept. */
-export const inputSchema = z.object({
+export const podInputSchema = z.object({
   metadata: z.object({
     creationTimestamp: z.string(),
     resourceVersion: z.string(),
@@ -65,7 +65,7 @@ export const inputSchema = z.object({
  */
 export function changeSince(
   pod: Pod,
-  { metadata: { creationTimestamp, resourceVersion, managedFields } }: z.infer<typeof inputSchema>,
+  { metadata: { creationTimestamp, resourceVersion, managedFields } }: z.infer<typeof podInputSchema>,
 ): 'changed' | 'unchanged' | 'not-recorded' {
   const createdMs = Date.parse(pod.metadata.creationTimestamp);
   const times = [creationTimestamp, ...managedFields.map(({ time }) => time)];
