@@ -71,6 +71,21 @@ describe('lines', () => {
     expect(writes[0]?.perSecond).toBe(500.5);
   });
 
+  test('a client that writes in many subtrees keeps a line for its busy one', async () => {
+    const steps = times(200, (index) => [
+      [`create /top-${index}/a`],
+      ...(index < 20 ? [] : [['set /busy/a'] as const]),
+    ]);
+    const { writes } = await after(steps);
+    expect(writes.length).toBeLessThan(6);
+    expect(writes).toContainEqual(
+      expect.objectContaining({
+        path: '/busy/a',
+        counts: expect.objectContaining({ setData: 180 }) as unknown,
+      }),
+    );
+  });
+
   test('busy clients that lock, consume and clean up hide neither one deletion nor one changed value', async () => {
     const found = await after(
       [...busy(0), ['delete /config/limit', 1], ['set /config/mode', 2], ...busy(300)],
@@ -170,6 +185,14 @@ describe('reach', () => {
     const found = await read(logOf(...records.with(3, broken), short));
     expect(found.totals.deletions).toBe(29);
     expect(found.warnings.join()).toContain('log.1 is broken at byte');
+  });
+
+  test('elections before the first transaction hide nothing', async () => {
+    const found = await read({
+      ...logOf(change(2 ** 33 + 1, 'open', 1, start)),
+      'snapshot.0': snapshotWith({}),
+    });
+    expect(found.reachesBack).toBe(true);
   });
 
   test('a snapshot alone has no history', async () => {

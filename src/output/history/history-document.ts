@@ -120,7 +120,7 @@ function deletionBlocks(history: History, deletion: Line<'deletions'>): readonly
     ? `${countWords(znodes, 'znode')} below ${path}`
     : znodes === 1
       ? path
-      : `${path} and ${countWords(znodes - 1, 'znode')} below it`;
+      : `${path} (${znodes} znodes)`;
   const length = last.at - first.at >= 1000 ? ` in ${duration(last.at - first.at)}` : '';
   const who = `session ${session} (client ${clientOf(history, session)})`;
   return [

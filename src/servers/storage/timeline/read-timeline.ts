@@ -11,6 +11,7 @@ import {
   sizeOf,
   UnreadableFileError,
 } from '../disk/disk-files.js';
+import { isEmptyTree } from '../disk/disk-content.js';
 import { counterOf, isFirstOfAll, canFollow, piecesOf } from '../disk/transaction-chain.js';
 import { countingOpen, type ReadingOptions, readingProgress } from '../disk/read-disk.js';
 import { scanLog, type TimedZxid, timedZxidIn } from '../formats/log-format.js';
@@ -114,8 +115,14 @@ export async function readTimeline(
   if (!isOver && later !== undefined && later.zxid > (newest?.zxid ?? 0n))
     flaws.push(`${later.name} has later transactions than the logs`);
   flaws.push(...disk.listing.absentLogs.map((path) => `${path} does not exist`));
-  const reachesBack = oldest !== null && (isFirstOfAll(oldest.zxid) || !isSince(oldest));
+  const reachesBack = oldest !== null && (beginsHistory(disk, oldest) || !isSince(oldest));
   return { ...timeline.finish(), oldest, newest, reachesBack, span, gaps, flaws };
+}
+
+/** An ensemble can have had several elections before its first transaction. */
+function beginsHistory({ listing }: DiskFiles, { zxid }: TimedZxid): boolean {
+  const earlier = listing.files.filter((file) => file.zxid < zxid);
+  return isFirstOfAll(zxid) || (counterOf(zxid) === 1n && earlier.length > 0 && earlier.every(isEmptyTree));
 }
 
 function isFrom(moment: LoggedMoment | undefined, otherwise: boolean): (mark: TimedZxid) => boolean {

@@ -220,7 +220,8 @@ export class SessionLines {
     first: TimedZxid,
     last: TimedZxid,
   ): void {
-    let line = session.writes.find(({ top }) => isInSubtree(path, top));
+    const isInRoot = path === '' || (kind !== 'setData' && path.lastIndexOf('/') === 0);
+    let line = session.writes.find(({ top }) => (top === '' ? isInRoot : isInSubtree(path, top)));
     if (line !== undefined && first.at - line.last.at > idleMs) {
       this.#keepWrites(line);
       session.writes.splice(session.writes.indexOf(line), 1);
@@ -249,10 +250,8 @@ export class SessionLines {
     const tops = within.flatMap((one, index) =>
       within.slice(0, index).map((other) => commonTop(one.top, other.top)),
     );
-    return joinedIn(
-      within,
-      tops.reduce((deepest, top) => (depth(top) > depth(deepest) ? top : deepest)),
-    );
+    const nearest = tops.reduce((deepest, top) => (depth(top) > depth(deepest) ? top : deepest));
+    return nearest === '' ? withIdlestInRoot(within, added) : joinedIn(within, nearest);
   }
 }
 
@@ -320,7 +319,26 @@ function addSpan(line: WritesLine, count: number, first: TimedZxid, last: TimedZ
 
 /** Makes one line of all that are in the subtree `top`. */
 function joinedIn(lines: WritesLine[], top: string): WritesLine[] {
-  const [line, ...others] = lines.filter((one) => isInSubtree(one.top, top));
+  return top === ''
+    ? lines
+    : joined(
+        lines,
+        top,
+        lines.filter((one) => isInSubtree(one.top, top)),
+      );
+}
+
+const lastUse = ({ top, last }: WritesLine): bigint => (top === '' ? 0n : last.zxid);
+
+/** The line of the root has only the rest, so that it does not hide where a client writes all the time. */
+function withIdlestInRoot(lines: WritesLine[], added: WritesLine): WritesLine[] {
+  const idlest = lines
+    .filter((one) => one !== added)
+    .sort((one, other) => Number(lastUse(one) - lastUse(other)));
+  return joined(lines, '', idlest.slice(0, 2));
+}
+
+function joined(lines: WritesLine[], top: string, [line, ...others]: readonly WritesLine[]): WritesLine[] {
   if (line === undefined || others.length === 0) return lines;
   line.top = top;
   for (const { counts, count, first, last } of others) {
