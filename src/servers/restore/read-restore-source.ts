@@ -13,6 +13,7 @@ import { type ReadingHosts } from '../recovery/source/read-sources.js';
 import type { SourceRefused } from '../recovery/source/source-choices.js';
 import { partBytes } from '../storage/disk/disk-content.js';
 import { countingOpen, readingProgress } from '../storage/disk/read-disk.js';
+import { keptRecords } from '../storage/tree/kept-records.js';
 import { readDeleted } from '../storage/tree/read-deleted.js';
 import { readSubtree } from '../storage/tree/read-znodes.js';
 import { hasOverwrittenValues, loadOverwritten, RestoreFileError } from './restore-files.js';
@@ -74,7 +75,7 @@ export async function readRestoreSource(
     at,
     readingProgress(`${at.name}: read the znodes in`, partBytes(needed), hosts.say),
   );
-  const atCut = await readSubtree(open, needed, top);
+  const atCut = await readSubtree(open, needed, top, keptRecords(at, top));
   const subtree =
     atCut.kind === 'unknown'
       ? atCut
