@@ -120,7 +120,10 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
       if (unneeded !== null) return unneededWords(unneeded);
       const title = traitsOf(plan.platform).supervised?.dependent.title;
       const why = postponed === undefined ? '' : `; ${postponed} leads ${title}, so it restarts later`;
-      return `new order of steps (${leadsWords(leader)}${why}): ${stepList(remaining)} instead of ${stepList(planned)}`;
+      const cause = `(${leadsWords(leader)}${why})`;
+      return planned.length === 0
+        ? `the run adds steps that its plan did not have ${cause}: ${stepList(remaining)}`
+        : `the run changes its next steps ${cause} to: ${stepList(remaining)}. The plan had: ${stepList(planned)}`;
     },
   },
   'fewer-faults-tolerated': {
@@ -159,7 +162,8 @@ export const eventRegistry: { readonly [K in Kind]: EventEntry<K> } = {
   'run-paused': { level: 'info', message: ({ reason, seen = [] }) => ['paused', reason, ...seen].join(': ') },
   'run-stopped': {
     level: 'error',
-    message: ({ failure }) => `stopped (${failure.code}): ${failure.message}`,
+    message: ({ failure: { isPlanned, code, message } }) =>
+      isPlanned === true ? `paused: ${message}` : `stopped (${code}): ${message}`,
   },
   'writes-verified': {
     level: 'info',
