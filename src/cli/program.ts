@@ -15,33 +15,47 @@ import {
 } from './terminal/terminal.js';
 import { commit, version } from '../operations/version.js';
 
-/** The commands in the order of `succession --help`. */
-const summaries = {
-  init: 'Write a cluster file for a running ensemble',
-  status: 'Show members, leader and failure tolerance',
-  plan: 'Plan a change of the ensemble',
-  verify: 'Prove that a plan is safe',
-  rehearse: 'Run a plan on test servers on this machine',
-  apply: 'Plan a change and run it on the cluster',
-  resume: 'Continue a run',
-  rollback: 'Undo the current stage of a run',
-  tree: 'Show what fills the tree of znodes, now or in the past',
-  backup: 'Copy the data of the ensemble into an archive',
-  backups: 'List or delete the backups and kept disks on the hosts',
-  history: 'Show who has deleted or changed znodes, and when',
-  restore: 'Put deleted znodes back while the ensemble serves',
-  recover: 'Recover a lost quorum, or restore a backup',
-  approve: 'Approve or reject what a run waits for',
-  watch: 'Show a run or a plan in the browser',
-  runs: 'List runs, or abandon one',
-  show: 'Show the report of a run',
-  explain: 'Explain a line of a log, a whole log, or a failure code',
-  agents: 'Give DC/OS agents the configuration of their masters',
-  audit: 'Find hard-coded addresses of DC/OS masters',
-  lab: 'Run ZooKeeper servers for tests on this machine',
-  completion: 'Print a completion script for your shell',
-  help: 'List, show or search the pages of the manual',
+/** The commands by job, in the order of `succession --help`. */
+const groups = {
+  'Look at an ensemble': {
+    init: 'Write a cluster file for a running ensemble',
+    status: 'Show members, leader and failure tolerance',
+    tree: 'Show what fills the tree of znodes, now or in the past',
+    history: 'Show who has deleted or changed znodes, and when',
+    explain: 'Explain a line of a log, a whole log, or a failure code',
+  },
+  'Change it': {
+    plan: 'Show what apply would do, and change nothing',
+    apply: 'Replace, add, remove, restart or upgrade members',
+    verify: 'Prove that a plan is safe',
+    rehearse: 'Run a plan on test servers on this machine',
+  },
+  'Follow a run': {
+    watch: 'Show a run or a plan in the browser',
+    approve: 'Approve or reject what a run waits for',
+    resume: 'Continue a run',
+    rollback: 'Undo the current stage of a run',
+    runs: 'List runs, or abandon one',
+    show: 'Show the report of a run',
+  },
+  'Save and recover data': {
+    backup: 'Copy the data of the ensemble into an archive',
+    backups: 'List or delete the backups and kept disks on the hosts',
+    restore: 'Put deleted znodes back while the ensemble serves',
+    recover: 'Recover a lost quorum, or restore a backup',
+  },
+  'DC/OS': {
+    agents: 'Give DC/OS agents the configuration of their masters',
+    audit: 'Find hard-coded addresses of DC/OS masters',
+  },
+  'Learn and set up': {
+    help: 'List, show or search the pages of the manual',
+    lab: 'Run ZooKeeper servers for tests on this machine',
+    completion: 'Print a completion script for your shell',
+  },
 };
+
+type CommandName = { [Job in keyof typeof groups]: keyof (typeof groups)[Job] }[keyof typeof groups];
 
 type LoadCommand = () => Promise<(program: Program) => Command>;
 
@@ -70,7 +84,7 @@ const loaders: Readonly<Record<string, LoadCommand>> = {
   lab: async () => (await import('./commands/lab.js')).labCommand,
   completion: async () => (await import('./commands/completion.js')).completionCommand,
   help: async () => (await import('./commands/help.js')).helpCommand,
-} satisfies Record<keyof typeof summaries, LoadCommand>;
+} satisfies Record<CommandName, LoadCommand>;
 
 /**
  * The program. Commands that `argv` does not contain have only their name and summary: loading all takes a
@@ -96,7 +110,9 @@ export async function buildProgram(
     end,
   };
   const program = new EnvironmentCommand('succession')
-    .description('Replace, add and remove members of a running ZooKeeper ensemble without losing a write.')
+    .description(
+      'Check, change, upgrade, back up and recover a ZooKeeper ensemble: on hosts, Kubernetes and DC/OS.',
+    )
     // Commander prints this text as soon as it reads --version, before it reads further options.
     .version(
       argv?.includes('--details') === true ? versionDetails() : version,
@@ -132,11 +148,12 @@ export async function buildProgram(
   7  the run has finished, but the ensemble is failing`,
     )
     .note('Each option is also an environment variable: SUCCESSION_HOME is --home.');
-  for (const [name, summary] of Object.entries(summaries)) {
-    const load = argv === null || argv.includes(name) ? loaders[name] : undefined;
-    const command = load === undefined ? new EnvironmentCommand(name) : (await load())(forCommands);
-    program.addCommand(command.summary(summary));
-  }
+  for (const [job, summaries] of Object.entries(groups))
+    for (const [name, summary] of Object.entries(summaries)) {
+      const load = argv === null || argv.includes(name) ? loaders[name] : undefined;
+      const command = load === undefined ? new EnvironmentCommand(name) : (await load())(forCommands);
+      program.addCommand(command.summary(summary).helpGroup(`${job}:`));
+    }
   if (argv === null || argv.includes('complete'))
     program.addCommand((await import('./commands/completion.js')).completeCommand(forCommands), {
       hidden: true,

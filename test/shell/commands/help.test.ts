@@ -37,6 +37,14 @@ test('lists each command and each page for users, and no two have one name', asy
   expect(names.filter((name) => !out.includes(`\n  ${name} `))).toEqual([]);
 });
 
+test('--help has each command in the group of its job', async () => {
+  const { out } = await typed('--help');
+  expect(out).toMatch(
+    /\nSave and recover data:\n {2}backup .*\n {2}backups .*\n {2}restore .*\n {2}recover /,
+  );
+  expect(out).not.toContain('\nCommands:');
+});
+
 test.for(topics)(
   '$name has all words and code of its file, and its links are commands that work',
   async ({ name, file }) => {
