@@ -118,7 +118,7 @@ test.each([
 
 test.each([
   ['who deleted', 'look-into-the-data who-deleted-this-znode'],
-  ['ClickHouse', 'applications clickhouse'],
+  ['ClickHouse', 'applications'],
   ['move data directory', 'rolling-restart move-the-data-to-another-disk'],
   ['3 to 5', 'replace-a-dcos-master add-or-remove-masters'],
   ['swapping a ZooKeeper node', 'change-members'],
