@@ -11,14 +11,14 @@ import {
   transactionWords,
 } from '../../planner/recovery/recovery-wording.js';
 import type { ReportBody, RunReport } from '../report/report.js';
-import { said, type Statement, type Topic, type TopicAnswer } from '../report/weights.js';
+import { said, type ReportStatement, type ReportTopic, type TopicAnswer } from '../report/weights.js';
 import { list, type Section, section } from '../text/document.js';
 import { diskTable } from './recovery-document.js';
 import { clientSentences, damageSentences, neverStartSentences } from './recovery-warnings.js';
 import { cutSections, givenUpCountWords } from './source-details.js';
 import { recoveredMastersSection } from './masters-section.js';
 
-export function recoveryTopics(report: RunReport, recovery: Recovery): readonly Topic[] {
+export function recoveryTopics(report: RunReport, recovery: Recovery): readonly ReportTopic[] {
   return [
     { label: 'Change', ...changeAnswer(report) },
     { label: 'Service', ...serviceAnswer(report) },
@@ -153,7 +153,7 @@ function isDisputed({ tasks, failure }: ReportBody): boolean {
 }
 
 /** What was verified before the start of the servers. */
-function integrityStatement({ integrity }: Recovery['source']): Statement {
+function integrityStatement({ integrity }: Recovery['source']): ReportStatement {
   return {
     whole: said('data-kept', 'The source was read to its end, and is intact.'),
     damaged: said('accepted-loss', 'The source is not intact, and you have accepted that.'),
@@ -161,7 +161,7 @@ function integrityStatement({ integrity }: Recovery['source']): Statement {
   }[integrity?.kind ?? 'unread'];
 }
 
-function comparisonStatement(report: ReportBody): Statement {
+function comparisonStatement(report: ReportBody): ReportStatement {
   if (isDisputed(report)) return said('warning', 'After the start, the comparison of the data has failed.');
   const comparison = report.tasks.findLast(({ kind }) => kind === 'compare-data')?.outputs.dataComparison;
   return comparison === undefined

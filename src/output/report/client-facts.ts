@@ -11,10 +11,10 @@ import { disconnectionsIn } from '../../planner/client-impact.js';
 import { hasPods } from '../../planner/work/stage-work.js';
 import { recipeSentence, timesWords } from '../plan/client-wording.js';
 import type { RunReport } from './report.js';
-import { said, type Statement, type Topic, type TopicAnswer } from './weights.js';
+import { said, type ReportStatement, type ReportTopic, type TopicAnswer } from './weights.js';
 
 /** Nothing if the run has neither counted a client nor disconnected one. */
-export function clientTopics(report: RunReport): readonly Topic[] {
+export function clientTopics(report: RunReport): readonly ReportTopic[] {
   const [answer, often] = [sessionAnswer(report), [...disconnections(report), ...formerDisks(report)]];
   if (answer === null) {
     const text = countsIn(report)[0]?.connections === 0 ? 'No client was connected' : 'Not counted';
@@ -114,14 +114,14 @@ export function newConnectionString({ tasks }: RunReport): string | undefined {
   return tasks.findLast(({ outputs }) => outputs.connectionString !== undefined)?.outputs.connectionString;
 }
 
-function formerDisks({ hosts, purpose }: RunReport): readonly Statement[] {
+function formerDisks({ hosts, purpose }: RunReport): readonly ReportStatement[] {
   return purpose === 'apply' && hosts.some(({ idBefore, idAfter }) => idBefore !== null && idAfter === null)
     ? [said('caveat', 'Keep the disks of removed hosts until all clients have the new string.')]
     : [];
 }
 
 /** The run does not see single clients. The numbers follow from the steps and the elections that it has observed. */
-function disconnections({ stages }: RunReport): readonly Statement[] {
+function disconnections({ stages }: RunReport): readonly ReportStatement[] {
   const stops = disconnectionsIn(
     stages.flatMap(({ steps }) => steps.map(({ kind }) => ({ kind, elections: 0 }))),
   ).most;

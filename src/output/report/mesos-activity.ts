@@ -4,10 +4,13 @@ import type { MesosActivity } from '../../engine/contract/task-data-dcos.js';
 import { compact } from '../../model/compact.js';
 import { countWords, firstOf, formatList } from '../../model/wording.js';
 import type { RunReport } from './report.js';
-import { said, type Topic } from './weights.js';
+import { said, type ReportTopic } from './weights.js';
 
 /** Nothing if the run has counted neither. */
-export function activityTopics({ tasks, status }: Pick<RunReport, 'tasks' | 'status'>): readonly Topic[] {
+export function activityTopics({
+  tasks,
+  status,
+}: Pick<RunReport, 'tasks' | 'status'>): readonly ReportTopic[] {
   const before = tasks.flatMap(({ outputs }) => outputs.mesosBefore ?? []).at(0);
   const after = tasks.flatMap(({ outputs }) => outputs.mesosAfter ?? []).at(-1);
   const label = 'Mesos';
@@ -34,7 +37,7 @@ export function activityTopics({ tasks, status }: Pick<RunReport, 'tasks' | 'sta
 const maxAgents = 10;
 
 /** What the updates of agents have done to their tasks, in all processes of the run. */
-export function agentTopics({ agentNotes = [] }: Pick<RunReport, 'agentNotes'>): readonly Topic[] {
+export function agentTopics({ agentNotes = [] }: Pick<RunReport, 'agentNotes'>): readonly ReportTopic[] {
   if (agentNotes.length === 0) return [];
   const lost = agentNotes.reduce((sum, { lostTasks }) => sum + lostTasks, 0);
   const agentsOf = (notes: typeof agentNotes): string =>

@@ -7,7 +7,7 @@ import { duration } from '../../model/duration.js';
 import { countWords } from '../../model/wording.js';
 import { gapTime } from '../plan/time-wording.js';
 import type { RunReport } from './report.js';
-import { said, type Statement } from './weights.js';
+import { said, type ReportStatement } from './weights.js';
 
 /** Null if the run has not observed Mesos. */
 export function observedMesos(records: readonly JournalRecord[]): DependentTimes | null {
@@ -56,7 +56,7 @@ function unwatchedMs(records: readonly JournalRecord[]): number {
 const leastMs = 1000;
 
 /** Empty if the run has not observed Mesos. */
-export function mesosStatements({ mesos, expected, status }: RunReport): readonly Statement[] {
+export function mesosStatements({ mesos, expected, status }: RunReport): readonly ReportStatement[] {
   if (mesos === undefined) return [];
   const { leaderlessMs, unknownMs, watchedMs, belowQuorumMs = 0, leaderChanges = 0 } = mesos;
   const { withoutMesosLeaderMs: plannedMs } = expected;

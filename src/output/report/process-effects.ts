@@ -13,7 +13,7 @@ import { capital, formatList } from '../../model/wording.js';
 import { list, type Section, section, span, table } from '../text/document.js';
 import { hostText } from '../text/exact-text.js';
 import type { ReportBody, ValueReport } from './report.js';
-import { said, type Topic } from './weights.js';
+import { said, type ReportTopic } from './weights.js';
 
 type Effects = NonNullable<ReportBody['effects']>;
 
@@ -124,7 +124,7 @@ function namesWith({ values }: Effects, result: ValueReport['result']): string {
     .join('; ');
 }
 
-export function effectTopics({ effects }: ReportBody): readonly Topic[] {
+export function effectTopics({ effects }: ReportBody): readonly ReportTopic[] {
   if (effects === undefined) return [];
   const [applied, missing, unread] = (['in-force', 'not-in-force', 'not-read'] as const).map((result) =>
     namesWith(effects, result),

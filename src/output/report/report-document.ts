@@ -50,7 +50,7 @@ import { serverListSection } from './server-list-values.js';
 import { recoverySections } from '../recovery/recovery-report.js';
 import { toDoBlocks, toDoSections } from './to-do-sections.js';
 import { restoreSections } from '../restore/restore-report.js';
-import { isInShortReport, summaryOf, type Topic, usualFactsOf } from './weights.js';
+import { isInShortReport, summaryOf, type ReportTopic, usualFactsOf } from './weights.js';
 
 /** Puts the journal, its state and the measured figures together. */
 export function buildReport(sources: ReportSources): RunReport {
@@ -120,7 +120,7 @@ function hasSteps({ recovery, restore }: RunReport): boolean {
   return recovery === undefined && restore === undefined;
 }
 
-function usualFactsSection(report: RunReport, topics: readonly Topic[]): readonly Section[] {
+function usualFactsSection(report: RunReport, topics: readonly ReportTopic[]): readonly Section[] {
   const rows = usualFactsOf(topics).map(([label, text], index, all) => [
     all[index - 1]?.[0] === label ? '' : label,
     text,

@@ -16,7 +16,14 @@ import { effectTopics } from './process-effects.js';
 import type { RunReport } from './report.js';
 import { isCutShort, serviceAnswer } from './service-answer.js';
 import { toDoAnswer } from './to-do-answer.js';
-import { isHarm, said, type Statement, summaryOf, type Topic, type TopicAnswer } from './weights.js';
+import {
+  isHarm,
+  said,
+  type ReportStatement,
+  summaryOf,
+  type ReportTopic,
+  type TopicAnswer,
+} from './weights.js';
 
 /** The summary: the answers, with all that is unusual, and last what to do. One that needs attention has a tone. */
 export function reportFacts(report: RunReport): readonly Fact[] {
@@ -33,7 +40,7 @@ export function outcomeWords(report: RunReport): string {
 }
 
 /** All facts of the run, also the usual ones. */
-export function reportTopics(report: RunReport): readonly Topic[] {
+export function reportTopics(report: RunReport): readonly ReportTopic[] {
   return [
     ...topicsOfZooKeeper(report),
     ...effectTopics(report),
@@ -42,7 +49,7 @@ export function reportTopics(report: RunReport): readonly Topic[] {
   ];
 }
 
-function topicsOfZooKeeper(report: RunReport): readonly Topic[] {
+function topicsOfZooKeeper(report: RunReport): readonly ReportTopic[] {
   if (report.recovery !== undefined) return recoveryTopics(report, report.recovery);
   if (report.restore !== undefined) return restoreTopics(report, report.restore);
   const change = { label: 'Change', ...changeAnswer(report) };
@@ -127,7 +134,7 @@ function verifiedAnswer(
 ): TopicAnswer {
   const { dataCompared = 'nothing', znodes, defects = [], unreadLogs } = verdict ?? {};
   const isCompared = dataCompared === 'digests' || znodes?.notCompared.length === 0;
-  const lookedUp: readonly Statement[] = compact([
+  const lookedUp: readonly ReportStatement[] = compact([
     said(
       'method',
       `${countWords(acknowledged, 'write')} of the run’s own probe looked up on ${countWords(members.length, 'member')}.`,

@@ -6,7 +6,7 @@ import { capital, clock, countWords, formatList, secondsWords } from '../../mode
 import { failureWords, unmeasuredWords } from '../status/health-wording.js';
 import { mesosStatements } from './observed-mesos.js';
 import type { RunReport } from './report.js';
-import { said, type Statement, type TopicAnswer } from './weights.js';
+import { said, type ReportStatement, type TopicAnswer } from './weights.js';
 
 /** Whether the run has ended, or waits for a person, before its last stage was complete. */
 export function isCutShort({ status }: Pick<RunReport, 'status'>): boolean {
@@ -96,7 +96,7 @@ function couldWrite(report: RunReport, health: Health): Pick<TopicAnswer, 'text'
     : { text: 'Clients could write at the stop' };
 }
 
-function memberStatements({ hosts, healthSeenAt }: RunReport, health: Health): readonly Statement[] {
+function memberStatements({ hosts, healthSeenAt }: RunReport, health: Health): readonly ReportStatement[] {
   const { votes, list, quorum, leaders, failureTolerance: tolerance } = health;
   const missing = hosts.filter(({ isMissing }) => isMissing).map(({ address }) => address);
   const when = healthSeenAt === undefined ? '' : `At the last check, at ${clock(healthSeenAt)} UTC, `;
@@ -125,7 +125,7 @@ function endsInGap({ availability, endedAt }: RunReport): boolean {
 const maxPeriods = 3;
 
 /** Empty if the write probe has measured the whole run. */
-function unmeasuredStatements({ total, availability }: RunReport): readonly Statement[] {
+function unmeasuredStatements({ total, availability }: RunReport): readonly ReportStatement[] {
   const periods = (availability?.absences ?? []).map(({ from, to }) => `from ${clock(from)} to ${clock(to)}`);
   const shown = periods.length > maxPeriods ? [...periods.slice(0, maxPeriods), 'later'] : periods;
   return compact([

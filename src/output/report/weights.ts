@@ -46,35 +46,35 @@ const weights = {
 export type StatementKind = keyof typeof weights;
 
 /** One fact, as a sentence with its full stop. */
-export interface Statement {
+export interface ReportStatement {
   readonly kind: StatementKind;
   readonly text: string;
 }
 
-export function said(kind: StatementKind, text: string): Statement {
+export function said(kind: StatementKind, text: string): ReportStatement {
   return { kind, text };
 }
 
 /** The facts about one question of the reader. `text` is the answer in some words, without a full stop. */
-export interface Topic extends Pick<Fact, 'label' | 'text' | 'tone'> {
+export interface ReportTopic extends Pick<Fact, 'label' | 'text' | 'tone'> {
   readonly kind: StatementKind;
-  readonly statements: readonly Statement[];
+  readonly statements: readonly ReportStatement[];
 }
 
-export type TopicAnswer = Omit<Topic, 'label'>;
+export type TopicAnswer = Omit<ReportTopic, 'label'>;
 
-const isUsual = ({ kind }: Statement): boolean => weights[kind] === 'usual';
+const isUsual = ({ kind }: ReportStatement): boolean => weights[kind] === 'usual';
 
-function isInSummary(topic: Topic): boolean {
+function isInSummary(topic: ReportTopic): boolean {
   return topic.tone !== undefined || ![topic, ...topic.statements].every(isUsual);
 }
 
-export function isHarm(topic: Topic): boolean {
+export function isHarm(topic: ReportTopic): boolean {
   return [topic, ...topic.statements].some(({ kind }) => weights[kind] === 'harm');
 }
 
 /** The topics without their usual facts, a fact on each line. */
-export function summaryOf(topics: readonly Topic[]): readonly Fact[] {
+export function summaryOf(topics: readonly ReportTopic[]): readonly Fact[] {
   return topics.filter(isInSummary).map((topic) => {
     const tone = topic.tone ?? (isHarm(topic) ? 'warn' : undefined);
     const points = topic.statements.filter((one) => !isUsual(one)).map(({ text }) => text);
@@ -83,7 +83,9 @@ export function summaryOf(topics: readonly Topic[]): readonly Fact[] {
 }
 
 /** What {@link summaryOf} leaves out. */
-export function usualFactsOf(topics: readonly Topic[]): readonly (readonly [label: string, text: string])[] {
+export function usualFactsOf(
+  topics: readonly ReportTopic[],
+): readonly (readonly [label: string, text: string])[] {
   return topics.flatMap((topic) =>
     [
       ...(isInSummary(topic) ? [] : [`${topic.text}.`]),
@@ -103,4 +105,4 @@ export const isInShortReport = {
     (effects.notCompared.length > 0 || effects.values.some(({ result }) => result !== 'in-force')),
   /** A backup that later runs prune matters only if the data are in doubt. */
   backup: (_, topics) => topics.some(({ kind }) => kind === 'lost-writes'),
-} as const satisfies Record<string, (report: RunReport, topics: readonly Topic[]) => boolean>;
+} as const satisfies Record<string, (report: RunReport, topics: readonly ReportTopic[]) => boolean>;

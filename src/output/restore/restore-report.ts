@@ -7,7 +7,7 @@ import { capital, countWords, formatList } from '../../model/wording.js';
 import { restoreSourceWords } from '../../planner/restore/restore-plan.js';
 import type { ClientWrite, Restore } from '../../planner/restore/restore.js';
 import type { RunReport } from '../report/report.js';
-import { said, type Topic, type TopicAnswer } from '../report/weights.js';
+import { said, type ReportTopic, type TopicAnswer } from '../report/weights.js';
 import { paragraph, type Section, section, verbatim } from '../text/document.js';
 import { type Extent, leftSections, named } from './restore-lists.js';
 
@@ -15,17 +15,17 @@ function restoreOutputs({ tasks }: RunReport): RunReport['tasks'][number]['outpu
   return tasks.reduce((all, { outputs }) => ({ ...all, ...outputs }), {});
 }
 
-export function restoreTopics(report: RunReport, restore: Restore): readonly Topic[] {
+export function restoreTopics(report: RunReport, restore: Restore): readonly ReportTopic[] {
   const { restored } = restoreOutputs(report);
   const [conflicts, low] = [restored?.clientWrites.length ?? 0, restored?.lowNumbers?.length ?? 0];
-  const ofClients: Topic = {
+  const ofClients: ReportTopic = {
     label: 'Data',
     kind: 'warning',
     text: `Clients have written ${countWords(conflicts, 'znode')} meanwhile`,
     statements: [said('warning', 'The run has left their writes as they are.')],
     tone: 'warn',
   };
-  const ofLow: Topic = {
+  const ofLow: ReportTopic = {
     label: 'Data',
     kind: 'warning',
     text: `Clients have given ${countWords(low, 'sequential znode')} a number that was used before`,
