@@ -9,8 +9,8 @@ import { inlineShell } from './inline-shell.mjs';
 /** esbuild needs the name of a folder, although it writes nothing here. */
 const outdir = join(root, 'dist');
 
-/** The script of the dashboard has about 120 kB; zod would add 80 kB. */
-const maxPageBytes = 160_000;
+/** The script of the dashboard has about 190 kB; zod would add 80 kB. */
+const maxPageBytes = 230_000;
 
 const programs = {
   main: 'src/cli/main.ts',
@@ -90,6 +90,8 @@ function bundlePage() {
     minify: true,
     format: 'esm',
     target: 'es2023',
+    // The page shares files with the terminal. Constants that only the terminal uses must stay out: a browser has no Buffer.
+    pure: ['Buffer.from', 'Buffer.alloc'],
     jsx: 'automatic',
     jsxImportSource: 'preact',
     logLevel: 'warning',

@@ -1,31 +1,13 @@
 // The clients that are connected to a member. The operator must know them before that member leaves.
 
-import * as z from 'zod';
+import type * as z from 'zod';
 import { clientAddresses } from '../../planner/observer-changes.js';
 import type { Plan } from '../../planner/plan.js';
 import type { Address } from '../../model/ensemble.js';
 import { countWords, formatList } from '../../model/wording.js';
+import type { connectedClientsSchema, formerClientsSchema } from './connected-client-schemas.js';
 
-const address = z.string().min(1);
-const count = z.int().min(1);
-
-/** The clients of one member, by address. Those with the most connections come first. */
-export const connectedClientsSchema = z.object({
-  member: address,
-  /** At most {@link maxListed} of them. */
-  clients: z.array(z.object({ address, connections: count })).readonly(),
-  /** The number of all connections, also of clients that are not listed. */
-  connections: z.int().min(0),
-  /** The number of further clients, if there are any. */
-  unlisted: count.optional(),
-});
 export type ConnectedClients = Readonly<z.infer<typeof connectedClientsSchema>>;
-
-/** The clients that an outgoing member had before the run. */
-export const formerClientsSchema = connectedClientsSchema.extend({
-  /** Added at the end of the run: those of them that are then connected to no member. */
-  lost: z.array(address).readonly().optional(),
-});
 export type FormerClients = Readonly<z.infer<typeof formerClientsSchema>>;
 
 /** The clients of a member, or why they are not known. */

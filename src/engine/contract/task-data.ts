@@ -1,8 +1,8 @@
 // What tasks store in the journal, and what they show while they run. It is typed data: views make the text.
 
 import * as z from 'zod';
-import { clientSessionsSchema } from './client-sessions.js';
-import { formerClientsSchema } from './connected-clients.js';
+import { clientSessionsSchema } from './client-session-schemas.js';
+import { formerClientsSchema } from './connected-client-schemas.js';
 import { agentsProgressSchema, dcosOutputsSchema } from './task-data-dcos.js';
 import {
   dataComparisonSchema,
