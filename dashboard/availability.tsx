@@ -13,17 +13,17 @@ const POLL_MS = 1000;
 const SHOWN_SECONDS = 60;
 /** The newest writes arrive within this time. */
 const LATE_SECONDS = 2;
-/** While a run waits, the write probe writes only every two seconds. */
-const MEAN_SECONDS = 4;
+const FIRST_SECONDS = 4;
 
-const SMALL = { width: 300, top: 18, base: 78 };
+const SMALL = { width: 300, top: 2, base: 30 };
 
 /** The writes beside the ensemble: of the last minute, or of the whole run when it is over. */
-export function WritesBeside(view: RunView & { readonly isAlive: boolean }): JSX.Element {
+export function WritesBeside(view: RunView): JSX.Element {
   const { report, measured, isAlive, live } = view;
   if (isAlive)
     return (
       <div class="writes-now">
+        <h3>Writes</h3>
         <WritesChart {...lastMinute(view)} id="hatch-small" size={SMALL} />
         <p class="soft">{live?.writeProbe.held ?? recentWords(view)}</p>
         {live?.mesos && (
@@ -33,12 +33,13 @@ export function WritesBeside(view: RunView & { readonly isAlive: boolean }): JSX
     );
   return (
     <div class="writes-now">
+      <h3>Writes</h3>
       {report.availability !== null && report.total.acknowledged > 0 && (
         <WritesChart {...wholeRun(report, report.availability)} id="hatch-small" size={SMALL} />
       )}
       <p class="soft">
         {report.recovery === undefined ? '' : 'Since the servers started: '}
-        {writesWords(measured.total)}
+        {measured.total.acknowledged === 0 ? 'The write probe has no record' : writesWords(measured.total)}
       </p>
     </div>
   );
@@ -55,7 +56,7 @@ function recentWords(view: RunView): string {
 /** A minute, or the time since the start of a younger run. */
 function shownSeconds(view: RunView): number {
   const startMs = view.measured.samples?.fromMs ?? view.state.startedAt;
-  return Math.min(SHOWN_SECONDS, Math.max(MEAN_SECONDS, untilSecond(view) - Math.ceil(startMs / 1000)));
+  return Math.min(SHOWN_SECONDS, Math.max(FIRST_SECONDS, untilSecond(view) - Math.ceil(startMs / 1000)));
 }
 
 function lastMinute(view: RunView): Omit<Parameters<typeof WritesChart>[0], 'id' | 'size'> {
@@ -69,16 +70,13 @@ function lastMinute(view: RunView): Omit<Parameters<typeof WritesChart>[0], 'id'
     // The chart moves only when it has its full length.
     isLive: seconds === SHOWN_SECONDS,
     bucketMs: 1000,
-    writes: Array.from(
-      { length: seconds },
-      (_, index) => recentWrites(view, MEAN_SECONDS, seconds - 1 - index) / MEAN_SECONDS,
-    ),
+    writes: Array.from({ length: seconds }, (_, index) => recentWrites(view, 1, seconds - 1 - index)),
     gaps,
     work: timedWork(view.report),
     labels: [
       seconds === SHOWN_SECONDS ? '1 min ago' : `${seconds} s ago`,
       gaps.length > 0 ? 'hatched: no writes' : '',
-      'now',
+      view.isStale ? 'then' : 'now',
     ],
   };
 }
@@ -116,15 +114,15 @@ const nothing: PageAvailability = {
 };
 
 /** Requested every second while the run is alive and the page is visible. */
-export function useMeasured(isAlive: boolean, records: number): PageAvailability {
+export function useMeasured(isAlive: boolean, records: number, isStale: boolean): PageAvailability {
   const [measured, setMeasured] = useState(nothing);
   const settled = isAlive ? 0 : records;
   useEffect(() => {
     let ended = false;
     const fetchMeasured = async (): Promise<void> => {
-      if (document.hidden) return;
+      if (document.hidden || isStale) return;
       const answer = await request('api/availability').catch(() => null);
-      const value: unknown = answer?.ok === true ? await answer.json() : null;
+      const value: unknown = answer?.ok === true ? await answer.json().catch(() => null) : null;
       if (!ended && isMeasured(value)) setMeasured(value);
     };
     const refresh = (): void => void fetchMeasured();
@@ -136,7 +134,7 @@ export function useMeasured(isAlive: boolean, records: number): PageAvailability
       window.clearInterval(timer);
       document.removeEventListener('visibilitychange', refresh);
     };
-  }, [isAlive, settled]);
+  }, [isAlive, settled, isStale]);
   return measured;
 }
 

@@ -3,8 +3,9 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { RunState } from '../src/engine/journal/run-state.js';
-import { capital, countWords, secondsWords } from '../src/model/wording.js';
-import { counterexamplesOf, type PlanDraft } from '../src/output/dashboard/plan-draft.js';
+import { shellWord } from '../src/model/shell-word.js';
+import { capital, countWords, formatList, secondsWords } from '../src/model/wording.js';
+import { counterexamplesOf, harmWords, type PlanDraft } from '../src/output/dashboard/plan-draft.js';
 import { Sections } from '../src/output/html/blocks.js';
 import { Commands } from '../src/output/html/commands.js';
 import { verdictBadges } from '../src/output/html/parts.js';
@@ -31,7 +32,7 @@ export function DraftPage({
   readonly version: string;
 }): JSX.Element {
   const { plan } = state;
-  const walk = usePlanWalk(state, 0);
+  const walk = usePlanWalk(state, draft.breaks);
   const title = planTitle(plan);
   useEffect(() => {
     document.title = `Plan · ${title}`;
@@ -42,13 +43,14 @@ export function DraftPage({
   const hasCost = plan.stages.length > 0 && !isUnsafe;
   return (
     <>
+      {notices}
       <header>
         <Head
           badge={verdictBadges[draft.verification.verdict]}
           about={`Plan, not started. ${settingWords(plan)}`}
-          title={title}
+          title={isUnsafe ? `Do not run this plan: ${harmClause(draft)}` : title}
           details={[
-            ...(isUnsafe ? ['Do not run this plan: it breaks a safety rule.'] : []),
+            ...(isUnsafe ? [`The plan: ${title}.${breakSentence(draft)}`] : []),
             ...(hasCost
               ? [serviceWords(plan), ...mesosSentences(plan, 'full'), ...soakSentences(plannedSoakMs(plan))]
               : []),
@@ -56,7 +58,6 @@ export function DraftPage({
           tiles={hasCost ? planTiles(plan, draft.totalMs) : []}
         />
       </header>
-      {notices}
       <main id="main" tabIndex={-1}>
         {counterexamples.length === 0 && <NextPanel plan={plan} file={draft.file} />}
         {counterexamples.map((counterexample, index) => (
@@ -92,6 +93,16 @@ export function DraftPage({
   );
 }
 
+function harmClause({ breaks: [first] }: PlanDraft): string {
+  return first === undefined ? 'it breaks a safety rule' : harmWords[first.rule][0];
+}
+
+/** With a blank before it. */
+function breakSentence({ breaks }: PlanDraft): string {
+  const steps = breaks.flatMap(({ step }) => step ?? []);
+  return steps.length === 0 ? '' : ` It goes wrong at step ${formatList(steps)}.`;
+}
+
 /** The plan must have stages. `totalMs`: its expected duration. */
 function planTiles({ stages, expected }: Plan, totalMs: number): readonly Tile[] {
   const steps = stages.flatMap((stage) => stage.steps);
@@ -118,8 +129,8 @@ function NextPanel({ plan, file }: { readonly plan: Plan; readonly file: string 
       <h2 id="now-title">What to do next</h2>
       <Commands
         commands={[
-          { command: `succession rehearse ${file}`, purpose: 'rehearse it on this machine' },
-          { command: `succession apply ${file}`, purpose: 'run it on the cluster' },
+          { command: `succession rehearse ${shellWord(file)}`, purpose: 'rehearse it on this machine' },
+          { command: `succession apply ${shellWord(file)}`, purpose: 'run it on the cluster' },
         ]}
         Command={CopyCommand}
       />

@@ -1,6 +1,7 @@
 // The panels of the ensemble: its picture with the writes of clients, and a table of the servers.
 
 import type { JSX } from 'preact';
+import { moment } from '../src/model/wording.js';
 import type { EnsemblePicture } from '../src/output/dashboard/ensemble-picture.js';
 import { Blocks } from '../src/output/html/blocks.js';
 import { Quorum, Ring } from '../src/output/html/ensemble-ring.js';
@@ -15,19 +16,19 @@ const FRESH_MS = 5000;
 /** The picture. */
 export function EnsemblePanel({
   picture,
-  isAlive,
   ...view
-}: RunView & { readonly picture: EnsemblePicture; readonly isAlive: boolean }): JSX.Element {
-  const { state, live, presence, now } = view;
+}: RunView & { readonly picture: EnsemblePicture }): JSX.Element {
+  const { state, live, presence, now, isStale } = view;
   const seenAt = picture.seenAt ?? (live === null ? (presence.members?.at ?? null) : live.servicesAt);
   const ageMs = seenAt === null ? 0 : now - seenAt;
   const isPast = picture.basis !== 'seen' && picture.health !== null;
-  const asOf =
-    picture.health === null
-      ? 'not observed yet'
-      : ageMs < FRESH_MS && !isPast
-        ? 'as seen now'
-        : `as seen ${lasting(ageMs)} ago`;
+  const when =
+    isPast || isStale
+      ? `at ${moment(new Date(seenAt ?? now).toISOString())}`
+      : ageMs < FRESH_MS
+        ? 'now'
+        : `${lasting(ageMs)} ago`;
+  const asOf = picture.health === null ? 'not observed yet' : `as seen ${when}`;
   return (
     <section class="panel ensemble" aria-labelledby="ensemble-title">
       <h2 id="ensemble-title">
@@ -36,8 +37,8 @@ export function EnsemblePanel({
       <div class="drawn">
         <Ring picture={picture} />
         <div class="beside">
-          <Quorum picture={picture} state={state} />
-          <WritesBeside {...view} isAlive={isAlive} />
+          <Quorum picture={isStale ? { ...picture, seenAt } : picture} state={state} />
+          <WritesBeside {...view} />
         </div>
       </div>
     </section>

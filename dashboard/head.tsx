@@ -3,11 +3,13 @@
 import type { JSX } from 'preact';
 import { stageTitle } from '../src/engine/journal/event-registry.js';
 import type { LiveReading } from '../src/engine/journal/live-state.js';
-import { isRollback, type RunState, stepUnderWay } from '../src/engine/journal/run-state.js';
+import { isOver, isRollback, type RunState, stepUnderWay } from '../src/engine/journal/run-state.js';
 import { isSoakRequest } from '../src/engine/journal/soak-state.js';
-import { capital, clockTime } from '../src/model/wording.js';
+import { capital, clockTime, formatList, moment } from '../src/model/wording.js';
 import { type EnsemblePicture, stageAt } from '../src/output/dashboard/ensemble-picture.js';
+import { outcomeBadge, stopTitle } from '../src/output/html/outcome.js';
 import { type BadgeProps, statusBadges } from '../src/output/html/parts.js';
+import { toDoAnswer } from '../src/output/report/to-do-answer.js';
 import { isOverdue, remainingMs } from '../src/output/live/time-left.js';
 import { writeSilenceMs } from '../src/output/status/health-wording.js';
 import { stepVerb } from '../src/planner/work/stage-work.js';
@@ -32,8 +34,6 @@ export interface HeadWords {
   readonly tab: string;
   /** Whether you must act, and why. Its words fit in one line on a phone. */
   readonly act: Tile;
-  /** Whether a process works on the run and accepts approvals. */
-  readonly isAlive: boolean;
 }
 
 /** A new process reports within this time, in ms. */
@@ -41,41 +41,57 @@ const SILENT_MS = 5000;
 
 const noAction: Tile = ['Nothing to do', 'the run continues'];
 
-/** `pauseReason`: of the last pause. */
-export function headWords(
-  state: RunState,
-  live: LiveReading | null,
-  now: number,
-  pauseReason: string | null,
-): HeadWords {
-  const { status, lastAt } = state;
-  if (status === 'running' && (live !== null || now - lastAt <= SILENT_MS))
-    return { ...aliveWords(state, live, now), isAlive: true };
-  const badge = statusBadges[status === 'running' ? 'interrupted' : status];
-  const words = {
-    running: ['No process works on this run', ['Resume', 'to continue the run', 'warn', 'now-title']],
-    finished: [
-      isRollback(state) ? 'Rolled back to the members before the stage' : `Done: ${changeTitle(state)}`,
-      runKindOf(state.plan).kind !== 'recovery'
-        ? ['Complete', 'read the report']
-        : ['Read the report', 'writes can have been lost', 'warn', 'now-title'],
-    ],
-    stopped: [
-      capital(state.failure?.message ?? 'stopped'),
-      ['Act now', 'the run has stopped', 'bad', 'failure-title'],
-    ],
-    paused: [
-      capital(pauseReason ?? 'paused between two steps'),
-      ['Resume', 'to continue the run', 'warn', 'now-title'],
-    ],
-    abandoned: ['Abandoned', ['Nothing to do', 'the run has ended']],
-  } as const satisfies Record<typeof status, readonly [title: string, act: Tile]>;
-  const [title, act] = words[status];
-  const detail = `Last event: ${clockTime(lastAt)} UTC, ${lasting(now - lastAt)} ago.`;
-  return { badge, title, detail, tab: badge.words, act, isAlive: false };
+export function hasProcess({ status, lastAt }: RunState, live: LiveReading | null, now: number): boolean {
+  return status === 'running' && (live !== null || now - lastAt <= SILENT_MS);
 }
 
-function aliveWords(state: RunState, live: LiveReading | null, now: number): Omit<HeadWords, 'isAlive'> {
+export function headWords(view: RunView): HeadWords {
+  const words = view.isAlive ? aliveWords(view) : endedWords(view);
+  if (!view.isStale || isOver(view.state)) return words;
+  return {
+    badge: { tone: 'warn', sign: '?', words: 'out of date' },
+    title: `Last known: ${words.title}`,
+    detail: '',
+    tab: 'out of date',
+    act: ['Reconnect', 'to see the run', 'warn'],
+  };
+}
+
+function endedWords(view: RunView): HeadWords {
+  const { state, report, returned } = view;
+  const badge = outcomeBadge(report);
+  const detail = `Last event: ${moment(report.endedAt)}.`;
+  const resume: Tile = ['Resume', 'to continue the run', 'warn', 'now-title'];
+  const words = { badge, detail, tab: badge.words };
+  if (returned.length > 0) {
+    const title = `${formatList(returned)} ${returned.length === 1 ? 'is' : 'are'} back: resume the run`;
+    return { ...words, title, act: resume };
+  }
+  if (state.failure !== null)
+    return {
+      ...words,
+      title: stopTitle(state.failure),
+      act: ['Act now', 'the run has stopped', badge.tone, 'now-title'],
+    };
+  if (!isOver(state)) return { ...words, title: pauseTitle(view), act: resume };
+  const { text, tone } = toDoAnswer(report);
+  const act: Tile =
+    text === 'Nothing' ? ['Nothing to do', 'the run has ended'] : ['To do', 'see below', tone, 'now-title'];
+  return { ...words, title: endTitle(state, badge), act };
+}
+
+function pauseTitle({ records, report }: RunView): string {
+  if (report.status === 'interrupted') return 'No process works on this run';
+  const paused = records.findLast((record) => record.kind === 'run-paused');
+  return capital(paused?.reason ?? 'paused between two steps');
+}
+
+function endTitle(state: RunState, { tone, words }: BadgeProps): string {
+  if (tone !== 'good') return `${capital(words)}: ${changeTitle(state)}`;
+  return isRollback(state) ? 'Rolled back to the members before the stage' : `Done: ${changeTitle(state)}`;
+}
+
+function aliveWords({ state, live, now, presence }: RunView): HeadWords {
   const stage = stageAt(state);
   const stageWords = stage === undefined ? '' : `${capital(stageTitle(stage, state.plan))}.`;
   const badge = {
@@ -86,6 +102,14 @@ function aliveWords(state: RunState, live: LiveReading | null, now: number): Omi
   if (alarm !== null) return alarmWords(alarm);
   const trouble = live && troubleOf(state, live);
   if (trouble !== null) return troubleWords(trouble);
+  if (live?.request !== undefined)
+    return {
+      badge: { tone: 'warn', sign: '?', words: 'waits for you' },
+      title: 'Your turn',
+      detail: capital(live.request),
+      tab: 'your turn',
+      act: ['Act now', 'the run waits for you', 'warn'],
+    };
   const pending = state.approvals.find(({ isOpen }) => isOpen === true);
   if (pending !== undefined && isSoakRequest(pending))
     return {
@@ -109,7 +133,9 @@ function aliveWords(state: RunState, live: LiveReading | null, now: number): Omi
       title: 'Waiting for an approval',
       detail: stageWords,
       tab: 'approval needed',
-      act: ['Approve', 'or decline', 'warn', 'approvals'],
+      act: presence.readOnly
+        ? ['Waiting', 'for an operator', 'warn', 'approvals']
+        : ['Approve', 'or decline', 'warn', 'approvals'],
     };
   const task = state.tasks.at(-1);
   if (task !== undefined && task.done === null)
@@ -121,7 +147,7 @@ function aliveWords(state: RunState, live: LiveReading | null, now: number): Omi
   return { badge, title, detail: `${capital(step.reason)}.`, tab: `${step.id} ${title}`, act: noAction };
 }
 
-function troubleWords({ title, detail, why }: RunTrouble): Omit<HeadWords, 'isAlive'> {
+function troubleWords({ title, detail, why }: RunTrouble): HeadWords {
   return {
     badge: { tone: 'bad', sign: '!', words: 'needs attention' },
     title: capital(title),
@@ -131,11 +157,11 @@ function troubleWords({ title, detail, why }: RunTrouble): Omit<HeadWords, 'isAl
   };
 }
 
-function alarmWords({ seen, lastedMs, limitMs }: Alarm): Omit<HeadWords, 'isAlive'> {
+function alarmWords({ seen, lastedMs, limitMs }: Alarm): HeadWords {
   const when = lastedMs >= limitMs ? 'now' : `in ${lasting(limitMs - lastedMs)}`;
   return {
     badge: { tone: 'bad', sign: '!', words: 'alarm' },
-    title: capital(seen),
+    title: `Alarm: ${seen}`,
     detail: `If this lasts, the run stops ${when} and changes nothing more.`,
     tab: 'alarm',
     act: ['Check servers', `the run stops ${when}`, 'warn', 'now-title'],
@@ -146,17 +172,12 @@ function alarmWords({ seen, lastedMs, limitMs }: Alarm): Omit<HeadWords, 'isAliv
 export function RunHead(
   view: RunView & { readonly words: HeadWords; readonly picture: EnsemblePicture | null },
 ): JSX.Element {
-  const {
-    state,
-    now,
-    picture,
-    live,
-    words: { badge, title, detail, act, isAlive },
-  } = view;
+  const { state, isAlive, isStale, picture } = view;
+  const { badge, title, detail, act } = view.words;
   const purpose = isRollback(state) ? 'rollback' : state.purpose;
-  const service = serviceTile(live, picture);
+  const service = isStale && !isOver(state) ? unknownService : serviceTile(view.live, picture);
   return (
-    <header class="run">
+    <header class={isAlive ? 'run' : 'run ended'}>
       {/* Without the seconds in the figure, so that a screen reader says it once. */}
       <p class="hidden" role="alert">
         {service[2] === 'bad' ? `Service: ${service[0]}` : ''}
@@ -165,13 +186,14 @@ export function RunHead(
         badge={badge}
         about={
           <>
-            <strong>{capital(changeTitle(state))}</strong> · {purpose} on {state.cluster}
+            <strong>{capital(changeTitle(state))}</strong> {purpose === 'apply' ? '' : '· '}
+            {purpose === 'apply' ? '' : `${purpose} `}on {state.cluster}
             {state.simulation === null ? '' : ', simulated'}
           </>
         }
         title={title}
         details={[detail]}
-        tiles={[service, act, timeTile(state, isAlive, now), stepsTile(state)]}
+        tiles={[service, act, timeTile(view), stepsTile(state)]}
       />
     </header>
   );
@@ -185,6 +207,8 @@ function changeTitle({ plan, undoes }: RunState): string {
   return only?.kind === 'replace' && others.length === 0 ? stageChange(only) : changeWords(plan);
 }
 
+const unknownService: Tile = ['Unknown', 'if clients can write', 'warn'];
+
 /** From the write probe, or from the members while no process runs. */
 function serviceTile(live: LiveReading | null, picture: EnsemblePicture | null): Tile {
   const health = picture?.health ?? null;
@@ -193,16 +217,18 @@ function serviceTile(live: LiveReading | null, picture: EnsemblePicture | null):
   const silenceMs = live === null ? null : writeSilenceMs(live.writeProbe);
   if (silenceMs !== null)
     return ['Down', `no write for ${lasting(silenceMs)}`, silenceMs < longElectionMs ? 'warn' : 'bad'];
-  if (health === null || health.writes === 'unknown') return ['Unknown', 'if clients can write', 'warn'];
+  if (health === null || health.writes === 'unknown') return unknownService;
   const seenAt = picture?.seenAt ?? null;
   const isUp = health.writes === 'yes';
   const words = seenAt === null ? `clients ${isUp ? 'can' : 'cannot'} write` : `at ${clockTime(seenAt)} UTC`;
-  return isUp ? ['Up', words] : ['Down', words, 'bad'];
+  const [up, down] = seenAt === null ? ['Up', 'Down'] : ['Was up', 'Was down'];
+  return isUp ? [up, words] : [down, words, 'bad'];
 }
 
-function timeTile(state: RunState, isAlive: boolean, now: number): Tile {
+function timeTile({ state, isAlive, isStale, now }: RunView): Tile {
   const { status, tookMs, lastAt, approvals } = state;
   if (status === 'finished' || status === 'abandoned') return [lasting(tookMs), 'from start to end'];
+  if (isStale) return ['Unknown', 'time left'];
   const at = isAlive ? now : lastAt;
   if (isOverdue(state, at)) return ['Near the end', 'time left unknown'];
   const left = `≈ ${lasting(remainingMs(state, at))}`;

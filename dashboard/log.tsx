@@ -1,6 +1,5 @@
 // The panel of the log, with the evidence of each line.
 
-import { capital } from '../src/model/wording.js';
 import type { JSX } from 'preact';
 import { seenLines, serverLines, stepWords } from '../src/engine/journal/event-wording.js';
 import { unneededSteps } from '../src/engine/journal/unneeded-steps.js';
@@ -27,7 +26,7 @@ export function LogLines({ lines }: { readonly lines: readonly LogLine[] }): JSX
   return (
     <ol class="lines">
       {lines.toReversed().map(({ record, sentence }) => (
-        <Line key={record.seq} record={record} sentence={capital(sentence)} />
+        <Line key={record.seq} record={record} sentence={sentence} />
       ))}
     </ol>
   );

@@ -2,24 +2,23 @@
 
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
-import type { JournalRecord } from '../src/engine/journal/events.js';
+import { clockTime } from '../src/model/wording.js';
 import { pictureNow } from '../src/output/dashboard/ensemble-picture.js';
 import { counterexamplesOf } from '../src/output/dashboard/plan-draft.js';
 import { agentsGrid } from '../src/output/dashboard/task-rows.js';
-import { FailureBox } from '../src/output/html/failure-box.js';
+import { returnedMembers } from '../src/output/dashboard/returned-members.js';
 import { buildReportBody } from '../src/output/report/report-body.js';
-import { openRun } from '../src/output/status/failure-text.js';
 import { AvailabilityPanel, useMeasured } from './availability.js';
 import { useNow } from './clock.js';
 import { CopyCommand } from './copy.js';
 import { CounterexamplePanel } from './counterexample.js';
 import { DraftPage } from './draft.js';
 import { EnsemblePanel, ServersPanel } from './ensemble.js';
-import { type HeadWords, headWords, RunHead } from './head.js';
+import { hasProcess, headWords, RunHead } from './head.js';
 import { Log } from './log.js';
 import { AgentsPanel } from './now/agents.js';
 import { Approvals } from './now/approvals.js';
-import { EndedPanel } from './now/ended.js';
+import { EndedPanel, FactsPanel } from './now/ended.js';
 import { GatePanel, LatestEvents } from './now/gate.js';
 import { PlanPanel } from './plan-panel.js';
 import type { Feed, Presence, RunView } from './run-feed.js';
@@ -36,7 +35,7 @@ export function App({ feed }: { readonly feed: Feed }): JSX.Element {
   const { draft } = presence;
   const notices = (
     <>
-      {link === 'lost' && <Lost presence={presence} />}
+      {link === 'lost' && <Lost presence={presence} heardAt={feed.heardAt} />}
       {link === 'refused' && <Refused />}
       {presence.damage !== null && <Notice>{presence.damage}</Notice>}
     </>
@@ -46,8 +45,8 @@ export function App({ feed }: { readonly feed: Feed }): JSX.Element {
 }
 
 function RunPage({
-  feed: { records, log },
-  state,
+  feed: { records, log, link, heardAt },
+  state: journalled,
   presence,
   notices,
 }: {
@@ -57,33 +56,48 @@ function RunPage({
   readonly notices: JSX.Element;
 }): JSX.Element {
   const { live } = presence;
-  const now = useNow(presence.aheadMs);
-  const words = headWords(state, live, now, pauseReason(records));
-  const { isAlive, tab } = words;
-  const measured = useMeasured(isAlive, state.records);
-  const report = useMemo(() => buildReportBody({ state, records, measured }), [state, records, measured]);
+  const isStale = link !== 'open';
+  const clock = useNow(presence.aheadMs);
+  const now = isStale ? heardAt + presence.aheadMs : clock;
+  const isAlive = hasProcess(journalled, live, now);
+  const isInterrupted = journalled.status === 'running' && !isAlive;
+  // The journal does not show that its process was killed. Nothing runs then, as in a pause.
+  const state = useMemo(
+    () => (isInterrupted ? { ...journalled, status: 'paused' as const } : journalled),
+    [journalled, isInterrupted],
+  );
+  const measured = useMeasured(isAlive, state.records, isStale);
+  const report = useMemo(() => {
+    const body = buildReportBody({ state, records, measured });
+    // The page shows no fingerprint of the plan.
+    return { ...body, plan: '', status: isInterrupted ? ('interrupted' as const) : body.status };
+  }, [state, records, measured, isInterrupted]);
+  const picture = pictureNow(state, live ?? presence.members);
+  const returned = returnedMembers(state, picture);
+  const view = { state, records, presence, live, now, measured, report, isStale, isAlive, returned };
+  const words = headWords(view);
+  const { tab } = words;
   useEffect(() => {
     document.title = `${tab} · ${presence.run}`;
   }, [tab, presence.run]);
-  const picture = pictureNow(state, live ?? presence.members);
   const agents = agentsGrid(state, live?.task ?? null);
-  const view = { state, records, presence, live, now, measured, report };
   return (
     <>
       <a class="skip" href="#main">
-        Skip to the ensemble
+        Skip to the panels
       </a>
+      {notices}
       <RunHead {...view} words={words} picture={picture} />
       <p class="hidden" role="status">
         {log.at(-1)?.sentence ?? ''}
       </p>
-      {notices}
-      <main id="main" class="has-log" tabIndex={-1}>
-        <NowPanel {...view} words={words} log={log} />
-        {picture !== null && <EnsemblePanel {...view} picture={picture} isAlive={isAlive} />}
+      <main id="main" class={isAlive ? 'has-log' : 'has-log ended'} tabIndex={-1}>
+        <NowPanel {...view} log={log} />
+        {!isAlive && <FactsPanel {...view} />}
+        {picture !== null && <EnsemblePanel {...view} picture={picture} />}
+        {agents !== null && !isUpdatingAgents(view) && <AgentsPanel grid={agents} />}
         <PlanPanel state={state} now={isAlive ? now : state.lastAt} />
         <AvailabilityPanel {...view} />
-        {agents !== null && !isUpdatingAgents(state) && <AgentsPanel grid={agents} />}
         {counterexamplesOf(state, null).map((counterexample, index) => (
           <CounterexamplePanel key={index} counterexample={counterexample} number={index + 1} />
         ))}
@@ -99,19 +113,14 @@ function RunPage({
 }
 
 /** The panel beside the ensemble: what happens now, and what you must do. */
-function NowPanel({
-  words: { isAlive },
-  log,
-  ...view
-}: RunView & { readonly words: HeadWords; readonly log: Feed['log'] }): JSX.Element {
-  const { state, live } = view;
-  const { failure, approvals } = state;
-  if (failure !== null) return <FailureBox failure={failure} run={openRun(state)} Command={CopyCommand} />;
+function NowPanel({ log, ...view }: RunView & { readonly log: Feed['log'] }): JSX.Element {
+  const { state, live, isAlive } = view;
+  const { approvals } = state;
   if (!isAlive) return <EndedPanel {...view} />;
   const pending = approvals.filter(({ isOpen }) => isOpen === true);
   if (pending.length > 0) return <Approvals {...view} pending={pending} />;
   const agents = agentsGrid(state, live?.task ?? null);
-  if (agents !== null && isUpdatingAgents(state))
+  if (agents !== null && isUpdatingAgents(view))
     return (
       <AgentsPanel grid={agents}>
         <LatestEvents log={log} />
@@ -120,14 +129,9 @@ function NowPanel({
   return <GatePanel {...view} log={log} />;
 }
 
-function isUpdatingAgents({ tasks }: RunView['state']): boolean {
-  return tasks.some((task) => task.kind === 'agents' && task.done === null);
-}
-
-/** The reason of the last pause. */
-function pauseReason(records: readonly JournalRecord[]): string | null {
-  const paused = records.findLast((record) => record.kind === 'run-paused');
-  return paused?.kind === 'run-paused' ? paused.reason : null;
+function isUpdatingAgents({ state: { tasks }, isAlive }: RunView): boolean {
+  const last = tasks.at(-1);
+  return isAlive && last?.kind === 'agents' && last.done === null;
 }
 
 function Notice({ children }: { readonly children: ComponentChildren }): JSX.Element {
@@ -138,12 +142,12 @@ function Notice({ children }: { readonly children: ComponentChildren }): JSX.Ele
   );
 }
 
-function Lost({ presence: { draft, run } }: { readonly presence: Presence }): JSX.Element {
+function Lost({ presence, heardAt }: { readonly presence: Presence; readonly heardAt: number }): JSX.Element {
   return (
     <Notice>
-      The server of the dashboard does not answer. You see the last known state.{' '}
-      {draft === null && 'The run continues without the dashboard. '}
-      Start it again: <CopyCommand text={`succession watch ${draft?.file ?? run}`} />
+      <b>This page shows the state of {clockTime(heardAt + presence.aheadMs)} UTC.</b> The server of the
+      dashboard does not answer. Check your connection, or start the server again:{' '}
+      <CopyCommand text={presence.restart} />
     </Notice>
   );
 }

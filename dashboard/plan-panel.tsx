@@ -16,7 +16,7 @@ import { runKindOf } from '../src/planner/work/run-kind.js';
 
 /** The panel. */
 export function PlanPanel({ state, now }: { readonly state: RunState; readonly now: number }): JSX.Element {
-  const walk = usePlanWalk(state, -1);
+  const walk = usePlanWalk(state, null);
   return (
     <section class="panel wide plan" aria-labelledby="plan-title">
       <h2 id="plan-title">
@@ -61,7 +61,9 @@ function taskSection(state: RunState, now: number): readonly Section[] {
 }
 
 function taskState({ progress, startedAt, tookMs, ignoredBy }: TaskRow, now: number): Inline {
-  if (progress === 'planned') return progress;
+  if (progress === 'planned' || progress === 'not begun') return progress;
+  if (progress === 'failed') return span('bad', progress);
+  if (progress === 'interrupted') return span('warn', progress);
   if (progress === 'running') return span('warn', `running for ${lasting(now - (startedAt ?? now))}`);
   if (ignoredBy !== null) return span('warn', `ignored by ${ignoredBy}`);
   return tookMs === null ? 'done' : `done in ${duration(tookMs)}`;

@@ -7,6 +7,7 @@ import { type RunState, stepTookMs } from '../src/engine/journal/run-state.js';
 import { duration } from '../src/model/duration.js';
 import { picturePlanned } from '../src/output/dashboard/ensemble-picture.js';
 import { type PathStage, type PathStep, planPath } from '../src/output/dashboard/plan-path.js';
+import { harmWords, type PlanBreak } from '../src/output/dashboard/plan-draft.js';
 import { Quorum, Ring } from '../src/output/html/ensemble-ring.js';
 import { tolerates } from '../src/output/status/health-wording.js';
 import type { Plan } from '../src/planner/plan.js';
@@ -23,6 +24,7 @@ interface StageStep {
 /** All steps, and the one whose prediction is shown. */
 export interface PlanWalk {
   readonly plan: Plan;
+  readonly breaks: readonly PlanBreak[];
   readonly stages: readonly PathStage[];
   readonly all: readonly StageStep[];
   /** Index of the shown step in `all`; -1: none. */
@@ -31,19 +33,35 @@ export interface PlanWalk {
   readonly choose: (next: StageStep | null) => void;
 }
 
-/** `first`: the index of the step that is shown until the reader chooses one; -1: none. */
-export function usePlanWalk(state: RunState, first: number): PlanWalk {
+/**
+ * `breaks`: of a plan that was not started; null for a run. Until the reader chooses a step, a run shows none, and a plan
+ * the one at which it goes wrong, or its first.
+ */
+export function usePlanWalk(state: RunState, breaks: readonly PlanBreak[] | null): PlanWalk {
   const [chosen, setChosen] = useState<string | null>(null);
   const stages = planPath(state);
   const all = stages.flatMap((stage) => stage.steps.map((step) => ({ stage, step })));
   const found = all.findIndex((entry) => keyOf(entry) === chosen);
+  const first =
+    breaks === null
+      ? -1
+      : Math.max(
+          0,
+          all.findIndex(({ step }) => harmAt(breaks, step) !== null),
+        );
   return {
     plan: state.plan,
+    breaks: breaks ?? [],
     stages,
     all,
     at: found === -1 ? first : found,
     choose: (next) => setChosen(next && keyOf(next)),
   };
+}
+
+function harmAt(breaks: readonly PlanBreak[], { step }: PathStep): string | null {
+  const found = breaks.find((one) => one.step === step.id);
+  return found === undefined ? null : harmWords[found.rule][1];
 }
 
 function keyOf({ stage, step }: StageStep): string {
@@ -53,22 +71,27 @@ function keyOf({ stage, step }: StageStep): string {
 const progressSigns = { done: '✓', unneeded: '✓', interrupted: '✘', running: '▶', planned: '' } as const;
 
 /** A button for each step. Steps without failure tolerance are marked. */
-export function PlanPath({ walk: { stages, all, at, choose } }: { readonly walk: PlanWalk }): JSX.Element {
+export function PlanPath({
+  walk: { stages, all, at, choose, breaks },
+}: {
+  readonly walk: PlanWalk;
+}): JSX.Element {
   const shown = all[at];
   return (
     <ol class="stages">
       {stages.map((stage) => (
-        <li key={stage.stage.number} class={`stage ${stage.progress}`}>
+        <li key={stage.stage.number} class={stage.progress === 'rolled back' ? 'stage rolled' : 'stage'}>
           <h3>
             {stage.stage.number}. {capital(stageChange(stage.stage))} <small>{stageWords(stage)}</small>
           </h3>
           <ol class="path">
             {stage.steps.map((step) => {
               const key = keyOf({ stage, step });
+              const harm = harmAt(breaks, step);
               return (
                 <li
                   key={key}
-                  class={step.progress === 'unneeded' ? 'done' : step.progress}
+                  class={harm !== null ? 'breaks' : step.progress === 'unneeded' ? 'done' : step.progress}
                   aria-current={step.progress === 'running' ? 'step' : undefined}
                 >
                   <button
@@ -77,7 +100,7 @@ export function PlanPath({ walk: { stages, all, at, choose } }: { readonly walk:
                     onClick={() => choose({ stage, step })}
                   >
                     <span class="mark" aria-hidden="true">
-                      {progressSigns[step.progress]}
+                      {harm === null ? progressSigns[step.progress] : '!'}
                     </span>
                     <span class="kind">{stepVerb(step.step.kind, stage.stage)}</span>
                     <span class="host">{step.step.host}</span>
@@ -86,6 +109,7 @@ export function PlanPath({ walk: { stages, all, at, choose } }: { readonly walk:
                     ) : (
                       <>
                         <Tolerance failures={step.step.failureTolerance} />
+                        {harm !== null && <span class="risk bad">{harm}</span>}
                         <span class="hidden">, {step.progress}</span>
                       </>
                     )}
@@ -122,6 +146,7 @@ export function ShownStep({ walk }: { readonly walk: PlanWalk }): JSX.Element | 
   const { step, progress, taken, position } = shown.step;
   const { failureTolerance: failures } = step;
   const picture = position === null ? null : picturePlanned(plan, shown.stage.stage, position);
+  const harm = harmAt(walk.breaks, shown.step);
   const tookMs = taken && stepTookMs(taken);
   const took = tookMs === null ? '' : `${progress === 'interrupted' ? ' after' : ' in'} ${duration(tookMs)}`;
   return (
@@ -152,14 +177,17 @@ export function ShownStep({ walk }: { readonly walk: PlanWalk }): JSX.Element | 
       <div class="drawn step">
         {picture !== null && <Ring picture={picture} />}
         <div class="beside">
-          {picture !== null && <Quorum picture={picture} state={null} />}
+          {harm !== null && <p class="notice bad">At this step, the plan {harm}.</p>}
+          {harm === null && picture !== null && <Quorum picture={picture} state={null} />}
           <div>
             <p>{`${capital(step.reason)}.`}</p>
-            <p class={failures > 0 ? 'soft' : failures === 0 ? 'warn' : 'bad'}>
-              {failures < 0
-                ? 'No service during this step.'
-                : `During this step, the ensemble ${tolerates(failures)}.`}
-            </p>
+            {harm === null && (
+              <p class={failures > 0 ? 'soft' : failures === 0 ? 'warn' : 'bad'}>
+                {failures < 0
+                  ? 'No service during this step.'
+                  : `During this step, the ensemble ${tolerates(failures)}.`}
+              </p>
+            )}
           </div>
         </div>
       </div>

@@ -4,8 +4,8 @@ import type { JournalRecord } from '../src/engine/journal/events.js';
 import type { LiveReading } from '../src/engine/journal/live-state.js';
 import { foldJournal } from '../src/engine/journal/fold-journal.js';
 import type { RunState } from '../src/engine/journal/run-state.js';
-import type { MemberReports, PageAvailability } from '../src/output/dashboard/page-source.js';
-import type { ReportBody } from '../src/output/report/report.js';
+import { type MemberReports, type PageAvailability, pulseMs } from '../src/output/dashboard/page-source.js';
+import type { RunReport } from '../src/output/report/report.js';
 import type { PlanDraft } from '../src/output/dashboard/plan-draft.js';
 import { type PlatformTraits, registerPlatforms } from '../src/planner/platform-traits.js';
 import { eventMessage } from '../src/engine/journal/event-registry.js';
@@ -16,6 +16,8 @@ export interface Presence {
   readonly generation: number;
   readonly version: string;
   readonly readOnly: boolean;
+  /** The command that serves this page again. */
+  readonly restart: string;
   /** The server's clock minus this machine's, in ms. */
   readonly aheadMs: number;
   readonly live: LiveReading | null;
@@ -40,6 +42,8 @@ export interface Feed {
   readonly presence: Presence | null;
   /** Whether the server answers. */
   readonly link: 'open' | 'lost' | 'refused';
+  /** When the server was last heard, by this machine's clock. */
+  readonly heardAt: number;
 }
 
 /** What the panels of a run show. `now`: the server's clock, ms since the epoch. */
@@ -49,8 +53,14 @@ export interface RunView {
   readonly presence: Presence;
   readonly live: LiveReading | null;
   readonly measured: PageAvailability;
-  readonly report: ReportBody;
+  readonly report: RunReport;
   readonly now: number;
+  /** Whether the server is silent. `now` then stands still. */
+  readonly isStale: boolean;
+  /** Whether a process works on the run and accepts approvals. */
+  readonly isAlive: boolean;
+  /** The members for which the run has stopped, if they serve again. */
+  readonly returned: readonly string[];
 }
 
 /** The token of this page's address. */
@@ -59,8 +69,10 @@ const token: string = new URLSearchParams(location.search).get('token') ?? '';
 /** A browser has six connections for one server. Hidden pages hold none, and poll instead. */
 const HIDDEN_LOOK_MS = 4000;
 const RETRY_MS = 1500;
+/** A server that is silent for so long counts as lost, also if its connection stays open. */
+const SILENCE_MS = 5 * pulseMs;
 
-const empty: Feed = { records: [], state: null, log: [], presence: null, link: 'open' };
+const empty: Feed = { records: [], state: null, log: [], presence: null, link: 'open', heardAt: 0 };
 let feed: Feed = empty;
 let arrived: JournalRecord[] = [];
 let listener: (feed: Feed) => void = () => undefined;
@@ -95,7 +107,13 @@ function connect(): void {
   const query = new URLSearchParams({ token, after: String(feed.records.length - 1) });
   const opened = new EventSource(`api/events?${query.toString()}`);
   stream = opened;
-  opened.addEventListener('open', () => change({ link: 'open' }));
+  awaitNews();
+  opened.addEventListener('record', awaitNews);
+  for (const name of ['live', 'pulse'])
+    opened.addEventListener(name, () => {
+      awaitNews();
+      change({ link: 'open', heardAt: Date.now() });
+    });
   opened.addEventListener('begin', (event) => {
     const { next, platforms } = parsed(event.data, isBegin) ?? { next: 0, platforms: [] };
     registerPlatforms(platforms);
@@ -123,6 +141,14 @@ function connect(): void {
   });
 }
 
+function awaitNews(): void {
+  window.clearTimeout(timer);
+  timer = window.setTimeout(() => {
+    change({ link: 'lost' });
+    connect();
+  }, SILENCE_MS);
+}
+
 async function checkRefused(): Promise<void> {
   const answer = await request('api/run?after=999999999').catch(() => null);
   if (answer?.status === 403) change({ link: 'refused' });
@@ -138,7 +164,7 @@ async function lookHidden(): Promise<void> {
       const other = feed.presence !== null && feed.presence.generation !== message.generation;
       if (other) startAnew(0);
       else if (hasRecords(message)) take(message.records);
-      change({ presence: presenceOf(message), link: 'open' });
+      change({ presence: presenceOf(message), link: 'open', heardAt: Date.now() });
     }
   } catch {
     change({ link: 'lost' });
@@ -148,7 +174,7 @@ async function lookHidden(): Promise<void> {
 
 /** The server has another journal, or a shorter one: forget everything. */
 function startAnew(next: number): void {
-  feed = { ...empty, presence: feed.presence };
+  feed = { ...feed, records: [], state: null, log: [] };
   if (next !== 0) connect();
 }
 
@@ -183,6 +209,7 @@ function take(records: readonly JournalRecord[]): void {
 export function request(path: string, body?: object): Promise<Response> {
   return fetch(path, {
     headers: { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' },
+    signal: AbortSignal.timeout(SILENCE_MS),
     ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }),
   });
 }

@@ -21,7 +21,7 @@ import { chromium } from 'playwright-core';
 import { root } from './checkout.mjs';
 import { setUp } from './setup.mjs';
 
-const wide = { width: 1280, height: 800 };
+const wide = { width: 1400, height: 800 };
 const phone = { width: 390, height: 844 };
 const looks = [
   { name: 'wide-light', size: wide, colorScheme: /** @type {const} */ ('light') },
@@ -47,8 +47,6 @@ const browser = await chromium.launch({
 try {
   mkdirSync(images, { recursive: true });
   const { page } = await watched(join('examples', 'runbook-expansion.json'));
-  // The first step without failure tolerance.
-  await page.getByRole('button', { name: 'tolerates 0' }).first().click();
   await shoot('plan', page);
   const spares = ['10.0.0.125', '10.0.0.135'].flatMap((address) => ['--spare', address]);
   succession('lab', 'up', '--current', members.join(','), ...spares, '--tick', '500');

@@ -5,7 +5,7 @@ import { capital } from '../../src/model/wording.js';
 import type { JSX } from 'preact';
 import { Blocks } from '../../src/output/html/blocks.js';
 import { list } from '../../src/output/text/document.js';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { ApprovalState } from '../../src/engine/journal/run-state.js';
 import { isSoakRequest } from '../../src/engine/journal/soak-state.js';
 import { untilWords } from '../../src/output/live/task-progress-text.js';
@@ -29,9 +29,17 @@ export function Approvals({
   );
 }
 
-function Approval({ pending, presence, now }: RunView & { readonly pending: ApprovalState }): JSX.Element {
+function Approval({
+  pending,
+  presence,
+  now,
+  isStale,
+}: RunView & { readonly pending: ApprovalState }): JSX.Element {
   const [name, setName] = useState(localStorage.getItem(NAME_KEY) ?? '');
   const [message, setMessage] = useState('');
+  useEffect(() => {
+    if (!isStale) setMessage('');
+  }, [isStale]);
   const decide = async (approved: boolean): Promise<void> => {
     const by = name.trim();
     if (by === '') {
@@ -45,7 +53,7 @@ function Approval({ pending, presence, now }: RunView & { readonly pending: Appr
       const body: unknown = await answer.json();
       setMessage(answer.ok ? 'Sent. The run reads it within a second.' : errorIn(body));
     } catch {
-      setMessage('Not sent: the server of the dashboard does not answer.');
+      setMessage('No answer from the server. If the question stays, decide again.');
     }
   };
   return (

@@ -8,14 +8,14 @@ import type { CommandContext, Program } from '../terminal/terminal.js';
 import { type Access, newAddress, readAddress, saveAddress } from '../watch/dashboard-address.js';
 import { namesPlan, readPlanSource } from '../watch/plan-source.js';
 import { markingWatched, watchRun } from '../watch/run-source.js';
-import { type DashboardSetup, type Listen, serveDashboard } from '../watch/serve-dashboard.js';
+import { type DashboardSetup, type Listen, localHost, serveDashboard } from '../watch/serve-dashboard.js';
 
 export function watchCommand(program: Program): Command {
   return new EnvironmentCommand('watch')
     .description('Serve a dashboard of a run, or of a plan before its run, until Ctrl-C.')
     .argument('[run]', 'name of a run, or a plan file; default: the newest run')
     .option('--port <n>', 'port of the dashboard; default: the last one, or a free port', integer(1, 65_535))
-    .option('--host <address>', 'address to listen on; with 0.0.0.0, other machines can connect', '127.0.0.1')
+    .option('--host <address>', 'address to listen on; with 0.0.0.0, other machines can connect', localHost)
     .option('--read-only', 'show the run without approvals')
     .example('Show the newest run', 'succession watch')
     .example(
@@ -50,7 +50,7 @@ async function ofRun(
     source: access === 'approving' ? markingWatched(await watchRun(folder), folder) : await watchRun(folder),
     address: await readAddress(folder, access),
     save: (address) => saveAddress(folder, access, address),
-    note: `Dashboard of run ${folder.run}. Ctrl-C closes the dashboard. The run continues.`,
+    note: `Dashboard of run ${folder.run}. Ctrl-C closes only the dashboard.`,
   };
 }
 

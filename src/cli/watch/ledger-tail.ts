@@ -4,6 +4,7 @@ import { open } from 'node:fs/promises';
 import { GapMeter } from '../../clients/write-probe/gaps.js';
 import { type CountedEntry, decodeEntry } from '../../clients/write-probe/ledger.js';
 import { advance, countedWithin, type LedgerReader } from '../../clients/write-probe/ledger-figures.js';
+import { reportedFigures } from '../../operations/history/run-report.js';
 import type { PageAvailability } from '../../output/dashboard/page-source.js';
 
 export interface LedgerTail {
@@ -101,7 +102,11 @@ function availability(): LedgerReader<PageAvailability> {
       if (entry.kind === 'counted') spread(entry);
     },
     read: () => {
-      const { gaps, longestGapMs, unavailableMs } = meter.read();
+      const figures = meter.read();
+      const absences = meter.absences();
+      const fromMs = originMs ?? 0;
+      const isAbsent = (atMs: number): boolean =>
+        absences.some((one) => one.fromMs < atMs && atMs < one.toMs);
       const acknowledged = slices.reduce((sum, writes) => sum + writes, 0);
       const untilSecond = Math.max(0, ...recent.keys()) + 1;
       return {
@@ -112,9 +117,16 @@ function availability(): LedgerReader<PageAvailability> {
             (_, index) => recent.get(untilSecond - RECENT_SECONDS + index) ?? 0,
           ),
         },
-        total: { acknowledged, longestGapMs, unavailableMs },
-        // The last slice is incomplete: it would look like a drop.
-        samples: { fromMs: originMs ?? 0, bucketMs: sliceMs, acknowledged: slices.slice(0, -1), gaps },
+        total: reportedFigures({ ...figures, acknowledged }),
+        samples: {
+          fromMs,
+          bucketMs: sliceMs,
+          acknowledged: slices.map((writes, index) =>
+            writes === 0 && isAbsent(fromMs + (index + 0.5) * sliceMs) ? null : writes,
+          ),
+          gaps: figures.gaps,
+          absences,
+        },
       };
     },
   };

@@ -8,6 +8,11 @@ import type { PageMoment } from '../../output/dashboard/page-source.js';
 import { timetable } from '../../output/plan/timetable.js';
 import { measuredTimes } from '../../operations/history/measured-times.js';
 import { derivePlan } from '../../planner/derive-plan.js';
+import type { Plan } from '../../planner/plan.js';
+import { provedSteps } from '../../planner/schedule/proved-schedule.js';
+import type { Verification } from '../../planner/verify/verification.js';
+import { prepareStages, simplestCounterexample } from '../../planner/verify/verify-plan.js';
+import type { PlanBreak } from '../../output/dashboard/plan-draft.js';
 import { verifyPlan } from '../../operations/proof/verify-plan-file.js';
 import { inputOf } from '../options/file-options.js';
 import { terminalOperator } from '../terminal/terminal-operator.js';
@@ -56,7 +61,7 @@ export async function readPlanSource(context: CommandContext, file: string): Pro
     ],
     live: null,
     damage: null,
-    draft: { file, verification, totalMs },
+    draft: { file, verification, totalMs, breaks: breaksOf(given, verification) },
   };
   return {
     run: name,
@@ -70,6 +75,19 @@ export async function readPlanSource(context: CommandContext, file: string): Pro
     decide: async () => 'The run has not started.',
     close: () => undefined,
   };
+}
+
+function breaksOf(plan: Plan, { stages }: Verification): readonly PlanBreak[] {
+  return prepareStages(plan).flatMap((prepared, index) => {
+    const faults = stages[index]?.breaksWith ?? null;
+    if (prepared.kind !== 'task' || faults === null) return [];
+    const { refutation } = simplestCounterexample(prepared.task, faults) ?? {};
+    if (refutation === undefined) return [];
+    return {
+      rule: refutation.broken,
+      step: provedSteps(prepared.task.stage.steps)[refutation.step]?.id ?? null,
+    };
+  });
 }
 
 /** Whether the argument is a plan file and not the name of a run. */

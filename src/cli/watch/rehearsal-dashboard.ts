@@ -4,9 +4,9 @@ import { spawn } from 'node:child_process';
 import type { RunFolder } from '../../engine/journal/run-folder.js';
 import { exitStatus, type ExitStatus } from '../exit-status.js';
 import type { CommandContext, Terminal } from '../terminal/terminal.js';
-import { newAddress } from './dashboard-address.js';
+import { type DashboardAddress, newAddress, saveAddress } from './dashboard-address.js';
 import { watchRun } from './run-source.js';
-import { openDashboard } from './serve-dashboard.js';
+import { localHost, openDashboard } from './serve-dashboard.js';
 
 /**
  * Does `work`, which can call `serve` once to show its run. On a terminal the dashboard of a finished
@@ -36,8 +36,9 @@ export async function withDashboard(
 async function serveRun(context: CommandContext, folder: RunFolder): Promise<() => Promise<void>> {
   const { terminal, palette } = context;
   const source = await watchRun(folder);
-  const setup = { source, address: newAddress(), save: () => Promise.resolve() };
-  const dashboard = await openDashboard(context, setup, 'read-only', { host: '127.0.0.1' });
+  const save = (address: DashboardAddress): Promise<void> => saveAddress(folder, 'read-only', address);
+  const setup = { source, address: newAddress(), save };
+  const dashboard = await openDashboard(context, setup, 'read-only', { host: localHost });
   context.warn(`Dashboard: ${palette.strong(dashboard.url)}`);
   if (terminal.canPrompt && hasDesktop(terminal)) openBrowser(dashboard.url);
   return async () => {

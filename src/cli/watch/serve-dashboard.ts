@@ -6,8 +6,10 @@ import { badInput } from '../../operations/problem.js';
 import { pageApp, type PageFiles } from '../../output/dashboard/page-app.js';
 import { CommandError, exitStatus } from '../exit-status.js';
 import { programName } from '../options/program-name.js';
-import type { CommandContext } from '../terminal/terminal.js';
+import type { CommandContext, Terminal } from '../terminal/terminal.js';
+import { defaultHome } from '../../operations/state-folder.js';
 import { version } from '../../operations/version.js';
+import { shellWord } from '../../model/shell-word.js';
 import { isLoopback } from '../../model/address.js';
 import { type Access, type DashboardAddress, hostHeaders, inUrl } from './dashboard-address.js';
 import type { WatchedRun } from './run-source.js';
@@ -26,6 +28,9 @@ export interface Listen {
   readonly host: string;
   readonly port?: number;
 }
+
+/** Where a dashboard listens by default. */
+export const localHost = '127.0.0.1';
 
 export interface OpenDashboard {
   /** With the token. */
@@ -58,7 +63,7 @@ export async function serveDashboard(
 
 /** Serves the page until `close`. */
 export async function openDashboard(
-  { terminal }: Pick<CommandContext, 'terminal'>,
+  { terminal, home }: Pick<CommandContext, 'terminal' | 'home'>,
   { source, address, save }: Omit<DashboardSetup, 'note'>,
   access: Access,
   { host, port: wanted }: Listen,
@@ -67,9 +72,10 @@ export async function openDashboard(
   const app = pageApp({
     source,
     guard: { token: address.token, hosts: () => hostHeaders(host, port) },
-    files: await readPageFiles(),
+    files: await readPageFiles(homeOption(home, terminal.env)),
     readOnly: access === 'read-only',
     version,
+    restart: () => watchCommandLine(source.read().draft?.file ?? source.run, access, { host, port }),
     now: terminal.now,
     cameFrom,
   });
@@ -86,6 +92,20 @@ export async function openDashboard(
   if (!hasOther) await save({ ...address, port }).catch(() => undefined);
   const shown = host === '0.0.0.0' || host === '::' ? 'localhost' : host;
   return { url: `http://${inUrl(shown)}:${port}/?token=${address.token}`, close: served.close };
+}
+
+/** A variable of the environment also holds for the next command. */
+function homeOption(home: string, env: Terminal['env']): readonly string[] {
+  return home === (env['SUCCESSION_HOME'] || defaultHome(env)) ? [] : ['--home', home];
+}
+
+/** With the port, which can be the end of a tunnel. */
+function watchCommandLine(name: string, access: Access, { host, port }: Required<Listen>): string {
+  const options = [
+    ...(access === 'read-only' ? ['--read-only'] : []),
+    ...(host === localHost ? [] : ['--host', host]),
+  ];
+  return `succession watch ${[name, ...options].map(shellWord).join(' ')} --port ${port}`;
 }
 
 function cannotListen(host: string, port: number, error: unknown): unknown {
@@ -116,19 +136,23 @@ const types = {
   'icon.svg': 'image/svg+xml',
 } as const;
 
-/** The page names commands as this shell finds them. */
-function withProgram(page: string): string {
-  const program = programName().replaceAll('&', '&amp;').replaceAll('"', '&quot;');
+/** The page names commands as this shell finds them, with the options that each of them needs. */
+function withProgram(page: string, options: readonly string[]): string {
+  const program = [programName(), ...options]
+    .map(shellWord)
+    .join(' ')
+    .replaceAll('&', '&amp;')
+    .replaceAll('"', '&quot;');
   return page.replace('<html', () => `<html data-program="${program}"`);
 }
 
 /** Throws when the dashboard was not built. */
-async function readPageFiles(): Promise<PageFiles> {
+async function readPageFiles(options: readonly string[]): Promise<PageFiles> {
   try {
     const files = await Promise.all(
       Object.entries(types).map(async ([name, type]) => {
         const text = await readFile(new URL(`web/${name}`, import.meta.url), 'utf8');
-        return [name, { type, body: name === 'index.html' ? withProgram(text) : text }] as const;
+        return [name, { type, body: name === 'index.html' ? withProgram(text, options) : text }] as const;
       }),
     );
     return new Map(files);

@@ -80,19 +80,20 @@ async function measure({ ledger }: RunFolder, state: RunState): Promise<Measured
   const readers = [total, samples, ...stages.map(([, figures]) => figures)];
   for await (const entry of readLedger(ledger)) for (const reader of readers) reader.add(entry);
   return {
-    total: reported(total.read()),
-    stages: new Map(stages.map(([number, figures]) => [number, reported(figures.read())])),
+    total: reportedFigures(total.read()),
+    stages: new Map(stages.map(([number, figures]) => [number, reportedFigures(figures.read())])),
     samples: { fromMs: window.fromMs, ...samples.read() },
   };
 }
 
-function reported({
+/** Without the periods that nobody notices. */
+export function reportedFigures({
   acknowledged,
   longestGapMs,
   unavailableMs,
   cutOffMs,
   absentMs,
-}: LedgerFigures): WriteFigures {
+}: Omit<LedgerFigures, 'unknown' | 'readsMissing'>): WriteFigures {
   return {
     acknowledged,
     longestGapMs,

@@ -31,6 +31,7 @@ function served(options: { readonly readOnly?: true } = {}) {
     files: new Map([['index.html', { type: 'text/html', body: '<title>page</title>' }]]),
     readOnly: options.readOnly === true,
     version: 'test',
+    restart: () => 'succession watch r1',
     now: () => 1_800_000_009_000,
     cameFrom: () => '127.0.0.1',
   });

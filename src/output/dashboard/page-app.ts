@@ -6,7 +6,7 @@ import * as z from 'zod';
 import { foldJournal } from '../../engine/journal/fold-journal.js';
 import { registeredPlatforms } from '../../planner/platform-traits.js';
 import { checkPlace, checkToken, type PageGuard } from './page-guard.js';
-import type { PageMoment, PageSource } from './page-source.js';
+import { type PageMoment, type PageSource, pulseMs } from './page-source.js';
 
 /** The files of the page by name. */
 export type PageFiles = ReadonlyMap<string, { readonly type: string; readonly body: string }>;
@@ -18,14 +18,13 @@ export interface PageOptions {
   /** Whether approvals are refused. */
   readonly readOnly: boolean;
   readonly version: string;
+  /** The command that serves this page again. */
+  readonly restart: () => string;
   /** ms since the epoch. */
   readonly now: () => number;
   /** The address of the client. */
   readonly cameFrom: (request: Request) => string;
 }
-
-/** An idle stream sends a comment this often, in ms: it shows a broken connection. */
-const PULSE_MS = 15_000;
 
 /** The body of a request that decides about an approval. */
 export const postedDecisionSchema = z.object({
@@ -77,7 +76,7 @@ function seqOf(text: string | undefined): number {
 }
 
 /** What pages and scripts get with the records. */
-function present({ readOnly, version, now, source }: PageOptions, moment: PageMoment): object {
+function present({ readOnly, version, restart, now, source }: PageOptions, moment: PageMoment): object {
   const { live, members = null, damage, generation, draft = null } = moment;
   const platforms = registeredPlatforms();
   return {
@@ -85,6 +84,7 @@ function present({ readOnly, version, now, source }: PageOptions, moment: PageMo
     generation,
     version,
     readOnly,
+    restart: restart(),
     now: now(),
     platforms,
     live,
@@ -137,10 +137,10 @@ async function streamRecords(stream: SSEStreamingApi, options: PageOptions, afte
     sent = moment;
     let timer: NodeJS.Timeout | undefined;
     const pulse = new Promise<'pulse'>((resolve) => {
-      timer = setTimeout(() => resolve('pulse'), PULSE_MS);
+      timer = setTimeout(() => resolve('pulse'), pulseMs);
     });
     const reason = await Promise.race([change, disconnected, pulse]);
     clearTimeout(timer);
-    if (reason === 'pulse' && !stream.aborted) await stream.write(': still here\n\n');
+    if (reason === 'pulse' && !stream.aborted) await stream.writeSSE({ event: 'pulse', data: '{}' });
   }
 }

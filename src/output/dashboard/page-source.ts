@@ -7,6 +7,9 @@ import type { ServerReport } from '../../model/server-report.js';
 import type { Measured } from '../report/report-body.js';
 import type { PlanDraft } from './plan-draft.js';
 
+/** An idle stream has an event this often. A tunnel can hang without an error, so a page counts on them. */
+export const pulseMs = 2000;
+
 /** What the members reported to the server of the dashboard. `at` in ms since the epoch. */
 export interface MemberReports {
   readonly at: number;

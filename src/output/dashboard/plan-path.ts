@@ -17,7 +17,7 @@ export interface PathStep {
 
 export interface PathStage {
   readonly stage: Stage;
-  readonly progress: 'done' | 'running' | 'interrupted' | 'planned' | 'rolled back';
+  readonly progress: 'done' | 'running' | 'interrupted' | 'planned' | 'not rolled back yet' | 'rolled back';
   readonly tookMs: number | null;
   readonly steps: readonly PathStep[];
 }
@@ -32,22 +32,27 @@ export function planPath(state: RunState): readonly PathStage[] {
       step.progress === 'running' && !isAtWork ? { ...step, progress: 'interrupted' as const } : step,
     );
     const isOver = begun !== undefined && begun.endedAt !== null;
-    const isRolledBack = stage.number === state.undoes;
+    const isUndone = stage.number === state.undoes;
     return {
       stage,
-      progress: isRolledBack
-        ? 'rolled back'
-        : isOver
-          ? 'done'
-          : begun === undefined
-            ? 'planned'
-            : isAtWork
-              ? 'running'
-              : 'interrupted',
+      progress: isUndone ? undoneProgress(state) : stageProgress(begun, isAtWork),
       tookMs: isOver ? begun.tookMs : null,
-      steps: isRolledBack ? steps.filter((step) => step.progress !== 'planned') : steps,
+      steps: isUndone ? steps.filter((step) => step.progress !== 'planned') : steps,
     };
   });
+}
+
+function stageProgress(begun: StageProgress | undefined, isAtWork: boolean): PathStage['progress'] {
+  if (begun === undefined) return 'planned';
+  if (begun.endedAt !== null) return 'done';
+  return isAtWork ? 'running' : 'interrupted';
+}
+
+/** The stage of a rollback is the last one of its plan. */
+function undoneProgress({ plan, stages }: RunState): PathStage['progress'] {
+  const back = plan.stages.at(-1)?.number;
+  const isBack = stages.some(({ number, endedAt }) => number === back && endedAt !== null);
+  return isBack ? 'rolled back' : 'not rolled back yet';
 }
 
 /** The started steps of a stage, then its planned ones. The engine can change their order. */

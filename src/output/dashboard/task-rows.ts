@@ -2,7 +2,7 @@
 
 import type { AgentsProgress } from '../../engine/contract/task-data-dcos.js';
 import type { TaskPlace, TaskProgress } from '../../engine/contract/task-data.js';
-import type { RunState, TaskState } from '../../engine/journal/run-state.js';
+import { isOver, type RunState, type TaskState } from '../../engine/journal/run-state.js';
 import { isSoakRequest, withSoakTask } from '../../engine/journal/soak-state.js';
 import { type PlannedTaskRow, placeText, plannedTaskRows } from '../plan/task-wording.js';
 
@@ -11,7 +11,7 @@ export interface TaskRow {
   /** `after stage 2`; empty when the plan does not contain it. */
   readonly when: string;
   readonly sentence: string;
-  readonly progress: 'done' | 'running' | 'planned';
+  readonly progress: 'done' | 'running' | 'failed' | 'interrupted' | 'planned' | 'not begun';
   /** ms since the epoch; null: not started. */
   readonly startedAt: number | null;
   /** In ms; null until it is done. */
@@ -45,15 +45,20 @@ function keyOf({ place, kind }: { readonly place: TaskPlace; readonly kind: stri
 }
 
 /** The quiet times of a stage are approvals in the journal, not tasks. */
-function quietRow({ place, sentence }: PlannedTaskRow, { approvals, stages }: RunState): TaskRow {
+function quietRow({ place, sentence }: PlannedTaskRow, state: RunState): TaskRow {
+  const { approvals, stages, undoes } = state;
   const [first] = approvals.filter(
     ({ subject }) => subject.kind === 'quiet-time' && subject.stage === place.stage,
   );
-  const isOver = stages.some((stage) => stage.number === place.stage && stage.endedAt !== null);
+  // A rollback gives an end to the stage that it undoes, also if that was not complete.
+  const isUndone = place.stage === undoes;
+  const isDone = isUndone
+    ? (first?.given ?? null) !== null
+    : stages.some((stage) => stage.number === place.stage && stage.endedAt !== null);
   return {
     when: placeText(place),
     sentence,
-    progress: isOver ? 'done' : first === undefined ? 'planned' : 'running',
+    progress: isDone ? 'done' : first === undefined ? waiting(state) : unfinished(state, place),
     startedAt: first?.requestedAt ?? null,
     tookMs: null,
     ignoredBy: null,
@@ -65,21 +70,48 @@ function rowOf(when: string, sentence: string, parts: readonly TaskState[], stat
   const [first] = parts;
   // The soak has as many parts as it needs. Only earlier releases counted them, and made no request.
   const soak = first?.kind === 'soak' ? state.approvals.find(isSoakRequest) : undefined;
-  const isOver = soak === undefined ? done.length >= (first?.part?.count ?? 1) : soak.given !== null;
+  const isDone = soak === undefined ? done.length >= (first?.part?.count ?? 1) : soak.given !== null;
   return {
     when,
     sentence,
-    progress: first === undefined ? 'planned' : isOver ? 'done' : 'running',
+    progress:
+      first === undefined ? waiting(state) : isDone ? 'done' : unfinished(state, first.place, parts.at(-1)),
     startedAt: first?.startedAt ?? null,
-    tookMs: isOver ? done.reduce((sum, one) => sum + one.tookMs, 0) : null,
+    tookMs: isDone ? done.reduce((sum, one) => sum + one.tookMs, 0) : null,
     ignoredBy: done.find((end) => end.ignoredBy !== null)?.ignoredBy ?? null,
   };
 }
 
-/** Null before the first such task. `live`: progress of the present task. */
-export function agentsGrid({ tasks }: RunState, live: TaskProgress | null): AgentsProgress | null {
+function waiting(state: RunState): TaskRow['progress'] {
+  return isOver(state) ? 'not begun' : 'planned';
+}
+
+/** `last`: the newest part of the task. */
+function unfinished({ status, undoes }: RunState, place: TaskPlace, last?: TaskState): TaskRow['progress'] {
+  if (last?.done === null && last.result === 'failed') return 'failed';
+  const isLeft = undoes !== null && place.stage !== null && place.stage <= undoes;
+  return status === 'running' && !isLeft ? 'running' : 'interrupted';
+}
+
+/** Null before the first such task, and if nothing is known of its agents. `live`: progress of the present task. */
+export function agentsGrid({ tasks, status }: RunState, live: TaskProgress | null): AgentsProgress | null {
   const round = tasks.findLast((task) => task.kind === 'agents');
   if (round === undefined) return null;
-  if (round.done === null && live?.kind === 'agents') return live;
-  return round.agents ?? { kind: 'agents', total: 0, done: 0, atWork: [], faults: [], leftMs: null };
+  if (status === 'running' && round.done === null && live?.kind === 'agents') return live;
+  if (round.agents !== null) return { ...round.agents, atWork: [], leftMs: 0 };
+  return countedAgents(
+    round,
+    tasks.flatMap(({ addedAgents = [] }) => addedAgents),
+  );
+}
+
+/** A round whose process was killed has only a record for each agent. `known`: the agents that the run has listed. */
+function countedAgents({ agentResults }: TaskState, known: readonly string[]): AgentsProgress | null {
+  const results = [...new Map(agentResults.map((one) => [one.agent, one])).values()];
+  const total = new Set([...known, ...results.map(({ agent }) => agent)]).size;
+  const faults = results
+    .filter(({ result }) => result !== 'done')
+    .map(({ agent, seen }) => ({ agent, seen }));
+  const done = results.length - faults.length;
+  return total === 0 ? null : { kind: 'agents', total, done, atWork: [], faults, leftMs: null };
 }

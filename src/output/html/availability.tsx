@@ -6,7 +6,7 @@ import { gapBlocks } from '../report/report-sections.js';
 import { type TimedWork, timedWork, type TimeSpan } from '../report/timed-work.js';
 import { Blocks } from './blocks.js';
 import { Figure } from './parts.js';
-import { clockTime, countWords } from '../../model/wording.js';
+import { clockTime } from '../../model/wording.js';
 import { writesWords } from '../status/health-wording.js';
 
 /** The chart, the figures, and a row for each gap. */
@@ -27,7 +27,7 @@ export function WritesFigure({ report }: { readonly report: ReportBody }): JSX.E
   const isExpected =
     total.unavailableMs <= expected.unavailableMs && availability.gaps.every((gap) => gap.cause !== null);
   return (
-    <Figure caption="Acknowledged writes over time, in UTC. Hatched and numbered: no write was acknowledged. Dashed: not measured. Below: steps and tasks of the run.">
+    <Figure caption="Times in UTC. Filled: the write probe could write. Hatched and numbered: no write was acknowledged. Dashed: not measured. Below: steps and tasks of the run.">
       <div class={isExpected ? 'expected' : undefined}>
         <WritesChart {...wholeRun(report, availability)} id="hatch" size={FULL_SIZE} />
       </div>
@@ -60,7 +60,7 @@ export interface ChartSize {
   readonly base: number;
 }
 
-const FULL_SIZE: ChartSize = { width: 960, top: 42, base: 148 };
+const FULL_SIZE: ChartSize = { width: 960, top: 28, base: 68 };
 
 /** The chart from the first write to the last. */
 export function wholeRun(
@@ -113,10 +113,6 @@ export function WritesChart(props: WritesChartProps): JSX.Element {
       ) : (
         drawing
       )}
-      <path class="line" d={`M0 ${size.top}H${width}`} />
-      <text x="0" y={size.top - 5}>
-        {scaleWords(props)}
-      </text>
       {labels.map((label, index) => (
         <text key={label} class={labelPlaces[index]} x={(index * width) / 2} y={height - 4}>
           {label}
@@ -126,45 +122,45 @@ export function WritesChart(props: WritesChartProps): JSX.Element {
   );
 }
 
-/** The rate at the top of the chart. */
-function scaleWords({ writes, bucketMs }: WritesChartProps): string {
-  const perSecond = (mostOf(writes) * 1000) / bucketMs;
-  return `${countWords(perSecond < 10 ? round(perSecond) : Math.round(perSecond), 'write')} per second`;
-}
-
-function mostOf(writes: WritesChartProps['writes']): number {
-  return Math.max(1, ...writes.map((count) => count ?? 0));
-}
-
 const labelPlaces = [undefined, 'middle', 'end'] as const;
 
 type PartProps = WritesChartProps & { readonly x: Scale };
 
-function WritesArea({ writes, fromMs, bucketMs, size, x }: PartProps): JSX.Element {
-  const most = mostOf(writes);
-  const at = (index: number): number => x(fromMs + index * bucketMs);
-  const line = writes.map((count, index) => {
-    const y = round(size.base - ((count ?? 0) / most) * (size.base - size.top));
-    return `V${y}H${at(index + 1)}`;
-  });
+/** While a run waits, the write probe writes only every two seconds. */
+const REST_MS = 3000;
+
+/** One height for all rates: the write probe chooses its rate, so a lower one says nothing about the ensemble. */
+function WritesArea({ writes, gaps, fromMs, bucketMs, size, x }: PartProps): JSX.Element {
+  const restSlices = Math.ceil(REST_MS / bucketMs);
+  const isWritten = writes.map(
+    (count, index) =>
+      count !== null && writes.slice(Math.max(0, index - restSlices), index + 1).some(Boolean),
+  );
+  const unmeasured = falseRuns(isWritten)
+    .map(([from, to]) => ({ fromMs: fromMs + from * bucketMs, toMs: fromMs + to * bucketMs }))
+    .filter((span) => !gaps.some((gap) => gap.fromMs <= span.fromMs && span.toMs <= gap.toMs));
   return (
     <>
-      <path class="writes" d={`M0 ${size.base}${line.join('')}V${size.base}Z`} />
-      {unmeasured(writes).map(([from, to]) => (
-        <MarkedSpan key={from} size={size} from={at(from)} to={at(to)} />
+      <rect
+        class="writes"
+        x="0"
+        y={size.top}
+        width={x(fromMs + writes.length * bucketMs)}
+        height={size.base - size.top}
+      />
+      {unmeasured.map((span) => (
+        <MarkedSpan key={span.fromMs} size={size} from={x(span.fromMs)} to={x(span.toMs)} />
       ))}
     </>
   );
 }
 
-/** The runs of slices without a measurement, as first index and index after the last. */
-function unmeasured(writes: readonly (number | null)[]): readonly (readonly [from: number, to: number])[] {
-  const starts = writes.flatMap((count, index) =>
-    count === null && writes[index - 1] !== null ? [index] : [],
-  );
+/** Each as its first index and the index after its last. */
+function falseRuns(values: readonly boolean[]): readonly (readonly [from: number, to: number])[] {
+  const starts = values.flatMap((value, index) => (!value && values[index - 1] !== false ? [index] : []));
   return starts.map((from) => {
-    const length = writes.slice(from).findIndex((count) => count !== null);
-    return [from, length === -1 ? writes.length : from + length];
+    const to = values.indexOf(true, from);
+    return [from, to === -1 ? values.length : to];
   });
 }
 

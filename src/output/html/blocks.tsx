@@ -67,7 +67,7 @@ function BlockElement({ block }: { readonly block: Block }): JSX.Element {
   }
 }
 
-/** A card for each answer. */
+/** A row for each answer. */
 function Facts({ facts }: { readonly facts: readonly Fact[] }): JSX.Element {
   return (
     <dl class="facts">

@@ -15,7 +15,7 @@ export function Quorum({
   readonly state: RunState | null;
 }): JSX.Element {
   const { health } = picture;
-  const step = state === null ? null : stepUnderWay(state);
+  const step = state?.status === 'running' ? stepUnderWay(state) : null;
   if (health === null) return <div class="quorum calm">Not observed yet.</div>;
   const { votes, quorum, list, failureTolerance, writes } = health;
   const words = failureToleranceWords(writes, failureTolerance);

@@ -14,6 +14,8 @@ interface FileParts {
   readonly title: string;
   readonly badge: BadgeProps;
   readonly about: string;
+  /** Comes before the blocks of the document, and stands beside them on a wide screen. */
+  readonly first?: JSX.Element;
   readonly pictures: Readonly<Partial<Record<NonNullable<Section['picture']>, JSX.Element | null>>>;
   /** What people sign on paper. */
   readonly signed: string;
@@ -31,7 +33,16 @@ export function pageHtml(parts: FileParts): string {
   return `<!doctype html>\n${renderHtml(<PageElement {...parts} />)}\n`;
 }
 
-function PageElement({ document, title, badge, about, pictures, signed, foot }: FileParts): JSX.Element {
+function PageElement({
+  document,
+  title,
+  badge,
+  about,
+  first,
+  pictures,
+  signed,
+  foot,
+}: FileParts): JSX.Element {
   const { sections = [] } = document;
   return (
     <html lang="en">
@@ -49,9 +60,14 @@ function PageElement({ document, title, badge, about, pictures, signed, foot }: 
             <Badge {...badge} /> {about}
           </p>
           <h1>{title}</h1>
-          <Blocks blocks={document.blocks} />
         </header>
         <main>
+          <div class="lead">
+            {first}
+            <div>
+              <Blocks blocks={document.blocks} />
+            </div>
+          </div>
           {sections
             .filter((part) => part.isReference !== true)
             .map((part, index) => (
@@ -86,7 +102,6 @@ function SectionElement({
   readonly section: Section;
   readonly picture: JSX.Element | null | undefined;
 }): JSX.Element {
-  if (shown === 'failure' && picture) return picture;
   const isBeside = shown === 'ensemble';
   return (
     <section>

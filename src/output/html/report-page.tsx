@@ -4,22 +4,38 @@ import type { JSX } from 'preact';
 import { clock } from '../../model/wording.js';
 import { reportDocument, reportTitle } from '../report/report-document.js';
 import type { RunReport } from '../report/report.js';
-import { openRunIn } from '../status/failure-text.js';
+import { reportTopics } from '../report/report-facts.js';
+import { toDoSections } from '../report/to-do-sections.js';
+import { summaryOf } from '../report/weights.js';
+import { plainText } from '../text/document.js';
 import { WritesFigure } from './availability.js';
 import { ChangePicture } from './change-picture.js';
-import { FailureBox } from './failure-box.js';
+import { outcomeBadge, stopTitle } from './outcome.js';
 import { pageHtml } from './page.js';
-import { statusBadges } from './parts.js';
+import { ToDoBox } from './to-do-box.js';
 
 /** The file, ending in a line break. */
 export function reportHtml(report: RunReport): string {
+  const { failure } = report;
+  const { title = '', blocks, sections = [] } = reportDocument(report);
+  // The box has all that is to do.
+  const inBox = toDoSections(report).map((part) => plainText(part.title));
   return pageHtml({
-    document: reportDocument(report),
-    title: reportTitle(report),
-    badge: statusBadges[report.status],
-    about: 'Report of a run',
+    document: {
+      title,
+      blocks: [
+        ...blocks.filter(({ kind }) => kind === 'paragraph'),
+        { kind: 'facts', facts: summaryOf(reportTopics(report)) },
+      ],
+      sections: sections.filter(
+        (part) => part.picture !== 'failure' && !inBox.includes(plainText(part.title)),
+      ),
+    },
+    title: failure === null ? reportTitle(report) : stopTitle(failure),
+    badge: outcomeBadge(report),
+    about: failure === null ? 'Report of a run' : reportTitle(report),
+    first: <ToDoBox report={report} />,
     pictures: {
-      failure: report.failure && <FailureBox failure={report.failure} run={openRunIn(report)} />,
       ensemble: ensembleAtEnd(report),
       writes: <WritesFigure report={report} />,
     },
@@ -32,7 +48,15 @@ export function reportHtml(report: RunReport): string {
   });
 }
 
-function ensembleAtEnd({ hosts, health, from, healthSeenAt }: RunReport): JSX.Element | null {
+/** Earlier releases did not record the members at the end. */
+function seenWords({ status, verdict, healthSeenAt }: RunReport): string {
+  if (healthSeenAt !== undefined) return `as the run saw it last, at ${clock(healthSeenAt)} UTC`;
+  if (status !== 'finished') return 'when the run stopped';
+  return verdict?.servers === undefined ? 'after the last step' : 'at the end of the run';
+}
+
+function ensembleAtEnd(report: RunReport): JSX.Element | null {
+  const { hosts, health, from } = report;
   if (health === null) return null;
   const members = hosts
     .filter(({ idAfter, role }) => idAfter !== null || (role !== 'silent' && role !== 'unknown'))
@@ -44,7 +68,7 @@ function ensembleAtEnd({ hosts, health, from, healthSeenAt }: RunReport): JSX.El
       from={from}
       members={members}
       picture={{ leader: others.length > 0 ? null : leader, health, seenAt: null }}
-      caption={`The ensemble ${healthSeenAt === undefined ? 'at the end of the run' : `as the run saw it last, at ${clock(healthSeenAt)} UTC`}. The crown marks the leader, + a new member.`}
+      caption={`The ensemble ${seenWords(report)}. The crown marks the leader, + a new member.`}
     />
   );
 }

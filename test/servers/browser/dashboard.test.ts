@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { JournalRecord } from '../../../src/engine/journal/events.js';
 import { readJournal } from '../../../src/engine/journal/read-journal.js';
@@ -100,14 +100,14 @@ async function openedPage(
   return { page, asked, troubles };
 }
 
-/** The distance of the ensemble from the top of the page, on a phone. */
-async function heightAbove(page: Page): Promise<number | undefined> {
+/** Whether all of the element is on the first screen of a phone. */
+async function isOnFirstScreen(page: Page, element: Locator): Promise<boolean> {
   const size = page.viewportSize();
   await page.setViewportSize({ width: 390, height: 844 });
   await page.evaluate('scrollTo(0, 0)');
-  const box = await page.locator('.ensemble').boundingBox();
+  const box = await element.boundingBox();
   if (size !== null) await page.setViewportSize(size);
-  return box?.y;
+  return box !== null && box.y + box.height < 844;
 }
 
 function roleOf(page: Page, address: string) {
@@ -181,8 +181,7 @@ describe('succession watch', () => {
       const requested = page.getByText(/^Requested \d+ s ago/);
       const age = await requested.textContent();
       await expect.poll(() => requested.textContent(), patience).not.toBe(age);
-      const above = await heightAbove(page);
-      expect(above).toBeGreaterThan(100);
+      expect(await isOnFirstScreen(page, approve)).toBe(true);
 
       // The approval shows the state of the ensemble.
       for (const address of here)
@@ -211,7 +210,7 @@ describe('succession watch', () => {
       expect((await asking.end).status).toBe(4);
       await page.getByRole('heading', { name: /Bo .*stage 1/ }).waitFor(patience);
       expect(await approve.count()).toBe(0);
-      expect(await heightAbove(page)).toBe(above);
+      expect(await isOnFirstScreen(page, page.getByText(`succession resume ${folder.run}`))).toBe(true);
       expect(await page.getByText(`succession resume ${folder.run}`).count()).toBe(1);
       expect((await recordsOf(folder)).map(({ kind }) => kind)).not.toContain('step-intent');
       const running = begin(lab.home, ['resume', folder.run]);
@@ -237,7 +236,7 @@ describe('succession watch', () => {
         .getByRole('heading', { name: 'Done: replace 10.0.0.2 by 10.0.0.25, id 2' })
         .waitFor(patience);
       expect((await running.end).status).toBe(0);
-      expect(await heightAbove(page)).toBe(above);
+      expect(await isOnFirstScreen(page, page.getByRole('heading', { name: /^To do: / }))).toBe(true);
       const records = await recordsOf(folder);
       for (const seqs of await Promise.all(others)) expect(seqs).toEqual(records.map(({ seq }) => seq));
       const state = foldJournal(records);
@@ -270,7 +269,8 @@ describe('succession watch', () => {
       fileURLToPath(new URL('../../../examples/runbook-expansion.json', import.meta.url)),
     );
     const { page, asked, troubles } = await openedPage(url);
-    await page.getByRole('heading', { name: 'Add 2 masters' }).waitFor(patience);
+    await page.getByRole('heading', { name: /^Do not run this plan: .*two leaders/ }).waitFor(patience);
+    expect(await page.getByText('The plan: Add 2 masters.').count()).toBe(1);
     const example = page.getByRole('region', { name: 'What goes wrong in stage 1' });
     expect(await example.getByRole('listitem').count()).toBeGreaterThan(2);
     // The ensemble is above the fold.

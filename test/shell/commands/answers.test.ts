@@ -37,7 +37,7 @@ async function post({ folder, records }: Trial, by: string, approved: boolean): 
   const guard = { token: 'token', hosts: () => ['localhost'] };
   const about = { files: new Map(), readOnly: false, version: '', now: Date.now, cameFrom: () => 'here' };
   const id = records.findLast((record) => record.kind === 'approval-requested')?.id;
-  const answer = await pageApp({ source, guard, ...about }).request('/api/approve', {
+  const answer = await pageApp({ source, guard, restart: () => '', ...about }).request('/api/approve', {
     method: 'POST',
     headers: { host: 'localhost', authorization: 'Bearer token' },
     body: JSON.stringify({ id, by, approved }),
