@@ -4,7 +4,7 @@ import { currentPlan, isEarlierPlan } from '../migrations/plan.js';
 import { schemaFaults, valueBy } from '../model/schema-faults.js';
 import { planMarkdown } from '../output/plan/change-request.js';
 import { planText } from '../output/plan/plan-document.js';
-import type { SummaryContext } from '../output/plan/summary.js';
+import type { SummaryContext } from '../output/plan/summary-context.js';
 import type { MeasuredTimes } from '../output/plan/timetable.js';
 import type { Palette } from '../output/text/palette.js';
 import { type Plan, planSchema } from '../planner/plan.js';

@@ -7,7 +7,7 @@ import { agentSentences } from './agent-wording.js';
 import { assumedLeaderOf } from './assumed-leader.js';
 import { disconnectionSentences } from './client-wording.js';
 import { sizeNote } from './size-wording.js';
-import type { SummaryContext } from './summary.js';
+import type { SummaryContext } from './summary-context.js';
 import { failedElectionSentences, longestWriteGapNote, mesosSentences, soakNote } from './time-wording.js';
 import { aboutTime, timetable } from './timetable.js';
 

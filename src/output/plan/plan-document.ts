@@ -21,7 +21,7 @@ import {
 import { waysSection } from './refusal.js';
 import { shortcutsSection } from './shortcut-wording.js';
 import { settingsTable, stageTable } from './stage-table.js';
-import type { SummaryContext } from './summary.js';
+import type { SummaryContext } from './summary-context.js';
 import { sourceWords, timetable } from './timetable.js';
 import { verdictBlocks } from './verdict-blocks.js';
 import { headline, isExplored, proofWords, settingWords, wipeSentences } from './wording.js';

@@ -210,6 +210,8 @@ describe.each(Object.entries(requests))('the plan %s', (name, request) => {
   });
 });
 
+const squeezed = (text: string): string => text.replaceAll(/\s/g, '');
+
 test('any refusal for nine members fits, and a plan grows only by its warnings, none of which is left out', async () => {
   const planned = planFor(requests['plain-names'] ?? raise('no request'));
   const refused = planFor(requests['refuted-under-two-faults'] ?? raise('no request'));
@@ -244,7 +246,6 @@ test('any refusal for nine members fits, and a plan grows only by its warnings, 
         expect((plan === planned ? bare : lines).length).toBeLessThanOrEqual(summaryLimit);
         const warnings = any.findings.filter(({ severity }) => severity === 'warning');
         const shown = plan === planned ? [...notes, ...warnings.map(({ message }) => message)] : [];
-        const squeezed = (text: string): string => text.replaceAll(/\s/g, '');
         expect(shown.filter((one) => !squeezed(lines.join('')).includes(squeezed(one)))).toEqual([]);
         expect(lines.at(-1)).toContain('succession apply');
       },

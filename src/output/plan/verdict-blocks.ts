@@ -8,7 +8,7 @@ import { type Block, type Inline, list, paragraph, type Span, span } from '../te
 import { shortTimeSentences } from './move-wording.js';
 import { stepsByTolerance } from './step-tolerance.js';
 import { namedSteps } from './step-wording.js';
-import type { SummaryContext } from './summary.js';
+import type { SummaryContext } from './summary-context.js';
 import { changeWords, faultWords } from './wording.js';
 
 type Extent = 'short' | 'full';
