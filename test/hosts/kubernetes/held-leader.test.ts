@@ -36,14 +36,16 @@ describe.skipIf(lacking !== null)(
       const zk = await install('slow');
       const [leader, uids, faults] = [await zk.leader(), await zk.uids(), await zk.load()];
       const mark = join(lab().folder, 'paused');
-      zk.beforeKubectl(slowFollower(leader, await zk.follower(), mark));
+      const slow = await zk.follower();
+      zk.beforeKubectl(slowFollower(leader, slow, mark));
 
       expect(expectStatus(await zk.run('apply', '--restart', '--yes'), 0)).toContain(
         `${leader} will get a new pod, because`,
       );
 
+      // The slow follower can get a hole in its log, and is then rebuilt.
       const after = await zk.uids();
-      expect(Object.keys(uids).filter((pod) => uids[pod] !== after[pod])).toEqual([leader]);
+      expect(Object.keys(uids).filter((pod) => pod !== slow && uids[pod] !== after[pod])).toEqual([leader]);
       expect(existsSync(mark)).toBe(true);
       expect(await faults()).toEqual([]);
       await zk.expectAsInstalled();
