@@ -41,7 +41,7 @@ const SILENT_MS = 5000;
 
 const noAction: Tile = ['Nothing to do', 'the run continues'];
 
-export function hasProcess({ status, lastAt }: RunState, live: LiveReading | null, now: number): boolean {
+export function isRunAlive({ status, lastAt }: RunState, live: LiveReading | null, now: number): boolean {
   return status === 'running' && (live !== null || now - lastAt <= SILENT_MS);
 }
 

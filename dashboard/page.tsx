@@ -14,7 +14,7 @@ import { CopyCommand } from './copy.js';
 import { CounterexamplePanel } from './counterexample.js';
 import { DraftPage } from './draft.js';
 import { EnsemblePanel, ServersPanel } from './ensemble.js';
-import { hasProcess, headWords, RunHead } from './head.js';
+import { isRunAlive, headWords, RunHead } from './head.js';
 import { Log } from './log.js';
 import { AgentsPanel } from './now/agents.js';
 import { Approvals } from './now/approvals.js';
@@ -59,7 +59,7 @@ function RunPage({
   const isStale = link !== 'open';
   const clock = useNow(presence.aheadMs);
   const now = isStale ? heardAt + presence.aheadMs : clock;
-  const isAlive = hasProcess(journalled, live, now);
+  const isAlive = isRunAlive(journalled, live, now);
   const isInterrupted = journalled.status === 'running' && !isAlive;
   // The journal does not show that its process was killed. Nothing runs then, as in a pause.
   const state = useMemo(

@@ -209,6 +209,7 @@ function take(records: readonly JournalRecord[]): void {
 export function request(path: string, body?: object): Promise<Response> {
   return fetch(path, {
     headers: { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' },
+    // oxlint-disable-next-line no-restricted-properties -- withLimit needs Node
     signal: AbortSignal.timeout(SILENCE_MS),
     ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }),
   });

@@ -28,6 +28,7 @@ import { checkout, runIn, samplePath, scratchFolder, succession, unpack } from '
 const desktop = { width: 1400, height: 800 };
 const phone = { width: 390, height: 720 };
 const trials = trialsFolder();
+const none = () => [];
 
 let browser: Browser;
 beforeAll(async () => {
@@ -220,7 +221,6 @@ describe('a page shows only what happened', () => {
   test('when the leader dies in the soak, comes back, and the run is resumed', async () => {
     const trial = await exampleTrial(trials, 'one of three replaced', '3.8.0');
     const { servers, platform } = trial.cluster;
-    const none = () => [];
     trial.runTasks = {
       beforeRun: none,
       beforeStage: none,
