@@ -130,6 +130,12 @@ function beginRun(record: RecordOf<'run-started'>, at: number): Draft {
 
 type LaterRecord = Exclude<JournalRecord, { readonly kind: 'run-started' }>;
 
+function finish(draft: Draft, { verdict }: RecordOf<'run-finished'>): void {
+  if (verdict) draft.verdict = verdict;
+  draft.serversAtStop = verdict?.servers ?? [];
+  setStatus(draft, 'finished');
+}
+
 function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
   const stage = draft.stages.at(-1);
   const steps = stage?.steps ?? [];
@@ -208,9 +214,7 @@ function applyEvent(draft: Draft, record: LaterRecord, at: number): void {
       draft.verifiedWrites = { acknowledged: record.acknowledged, members: record.members };
       return;
     case 'run-finished':
-      if (record.verdict) draft.verdict = record.verdict;
-      draft.serversAtStop = record.verdict?.servers ?? [];
-      return setStatus(draft, 'finished');
+      return finish(draft, record);
     case 'run-abandoned':
       return setStatus(draft, 'abandoned');
   }

@@ -26,6 +26,7 @@ afterEach(() => void vi.restoreAllMocks());
 const { signal } = new AbortController();
 const context = { id: 'test', outputs: {}, signal };
 const owner = { apiVersion: 'kafka.strimzi.io/v1beta2', kind: 'Kafka', name: 'events' };
+const runTasks = () => ({ otherRecoveries: async () => [{ command: 'succession recover', purpose: '' }] });
 
 /** Each action gives its pod another UID. */
 function ownedSet() {
@@ -53,7 +54,6 @@ function ownedSet() {
       return { kind: 'done', evidence: [] };
     },
   };
-  const runTasks = () => ({ otherRecoveries: async () => [{ command: 'succession recover', purpose: '' }] });
   const cluster = underOperator(hosts, { platformFor: () => plain, runTasks } as unknown as LiveCluster);
   const platform = cluster.platformFor([]);
   const tasks = cluster.runTasks({ to: [] } as never, []);
