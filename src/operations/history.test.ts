@@ -195,6 +195,16 @@ describe('reach', () => {
     expect(found.reachesBack).toBe(true);
   });
 
+  test('a folder without files is no empty history', async () => {
+    expect(await history({ fromFolder: dataFolderWith({}) })).toMatchObject({ kind: 'failed' });
+  });
+
+  test('a path without a change begins with the chroot, and a changed value leads to the former one', async () => {
+    const steps: Step[] = [['set /kafka/limit']];
+    expect(textOf(await after(steps, { path: '/limit' })).split('\n')[2]).toContain('chroot');
+    expect(textOf(await after(steps, { path: '/kafka/limit' }))).toContain('--overwrite');
+  });
+
   test('a snapshot alone has no history', async () => {
     const found = await read({ 'snapshot.8': snapshotWith({}) });
     expect(found).toMatchObject({ oldest: null, searched: null, reachesBack: false });

@@ -119,6 +119,10 @@ async function readBestDisk(
   const unread: string[] = [];
   let best: ReadDisk | undefined;
   for (const disk of disks) {
+    if (disk.files.listing.files.length === 0) {
+      unread.push(`  ${recoverySourceWords(disk.place)}: it has no snapshot and no log`);
+      continue;
+    }
     const known = best?.timeline;
     const isShort = known?.reachesBack === false && (question.since !== undefined || known.changeCount === 0);
     const isOlder = best !== undefined && isShort && oldestLog(disk) < oldestLog(best);
@@ -133,7 +137,12 @@ async function readBestDisk(
     )
       best = { ...disk, timeline };
   }
-  if (best === undefined) throw notAsExpected('No logs can be read.', ...unread, '  Repeat the command.');
+  if (best === undefined)
+    throw notAsExpected(
+      'No logs can be read.',
+      ...unread,
+      '  Repeat the command, or name other files with --from-folder PATH or --from-file FILE.',
+    );
   return best;
 }
 

@@ -98,6 +98,9 @@ function misuseOf(
       message: `'${item}' has the port ${port}, which does not exist.`,
       remedy: 'Leave out the port.',
     };
+  const [, noPort] = /^[^:]+:(\d+[a-z]\w*)$/i.exec(address) ?? [];
+  if (noPort !== undefined)
+    return { message: `'${item}' has the port ${noPort}, which is no number.`, remedy: 'Correct the port.' };
   if (/^[^:]+:\d+:\d+$/.test(address))
     return {
       message: `'${item}' has two ports, like a server line without its key.`,

@@ -42,7 +42,13 @@ export async function readPortsStatus(connectionString: string, stop: AbortSigna
     withLoadAlarms(status, (addresses, signal) => observeAgain(found, addresses, signal), stop),
   ]);
   const host = (found.find(({ service }) => service.mode !== null) ?? found[0])?.place.address ?? 'HOST';
+  const isAlone = named.length === 1 && found.every(({ service }) => service.mode === null);
+  const wider = {
+    purpose: 'name all servers, each with its client port',
+    command: 'succession status HOST:2181,HOST:2181,HOST:2181',
+  };
   const next = [
+    ...(isAlone ? [wider] : []),
     { purpose: 'check the hosts too, over SSH', command: typedCommand(['succession', 'init', host]) },
   ];
   return withVerdict({ ...withChecks(watched, checks), next });

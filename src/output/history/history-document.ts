@@ -20,8 +20,11 @@ type Line<List extends 'deletions' | 'writes' | 'events' | 'changes'> = NonNulla
 
 const leaderSession = '0x0';
 
+const formerStateNote =
+  '`succession tree PATH --before ZXID` shows the ACL from before a change, and with --value the value. `succession restore PATH --before ZXID --overwrite` brings both back.';
+
 export function historyDocument(history: History): Document {
-  const { path, source, searched, deletions, writes, events, changes, totals, warnings } = history;
+  const { path, source, deletions, writes, events, changes, totals, warnings } = history;
   const timeOf = shortTimes(history);
   const who = (session: string): readonly string[] =>
     history.clients === null ? [session] : [session, clientOf(history, session)];
@@ -71,10 +74,7 @@ export function historyDocument(history: History): Document {
         'Notes',
         list(
           compact([
-            searched !== null &&
-              totals.changes === 0 &&
-              path !== '/' &&
-              'Check the spelling of the path. If the client has a chroot, put that before the path.',
+            changes?.some(({ kind }) => kind === 'setData' || kind === 'setAcl') === true && formerStateNote,
             ...history.notes,
             isCut && 'To see the other lines, name a deeper path, add --since and --until, or raise --limit.',
           ]),
@@ -97,7 +97,7 @@ function shortTimes({ searched }: History): (at: number) => string {
   return (at) => (dayOf(at) === day ? clockTime(at) : `${dayOf(at)} ${clockTime(at)}`);
 }
 
-function reachWords({ searched, oldest, reachesBack, totals }: History): readonly string[] {
+function reachWords({ path, searched, oldest, reachesBack, totals }: History): readonly string[] {
   if (oldest === null)
     return ['The logs have no transaction. A snapshot has no history: `succession tree` shows its znodes.'];
   const reach = `The logs reach back to ${timeWords(oldest.at)}${reachesBack ? '' : ': what happened earlier is unknown'}.`;
@@ -106,6 +106,11 @@ function reachWords({ searched, oldest, reachesBack, totals }: History): readonl
   const changes = totals.changes === 0 ? 'No change' : countWords(totals.changes, 'change');
   return [
     `${changes} in ${countWords(transactions, 'transaction')} from ${timeWords(first.at)} to ${timeWords(last.at)}.`,
+    ...(totals.changes === 0 && path !== '/'
+      ? [
+          'Check the spelling of the path. If the client has a chroot, such as /kafka, put that before the path.',
+        ]
+      : []),
     reach,
   ];
 }

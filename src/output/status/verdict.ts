@@ -34,10 +34,16 @@ export function judgeStatus(status: ClusterStatus): JudgedStatus {
     status.checks?.findings.some(({ effect }) => effect === 'unchecked') === true;
   const waiting =
     status.checks?.findings.flatMap(({ changes, host }) => (changes === undefined ? [] : (host ?? []))) ?? [];
+  const strays = status.members.flatMap(({ address, id, mode }) =>
+    status.portsOnly !== undefined && id === null && mode === null ? address : [],
+  );
   return {
     verdict: 'healthy',
     reasons: [
-      ...(hasLimits ? ["nothing was found, but some checks can't be made"] : []),
+      ...strays.map(
+        (address) => `all members serve, but ${address} of the connection string is none of them`,
+      ),
+      ...(hasLimits && strays.length === 0 ? ["nothing was found, but some checks can't be made"] : []),
       ...(waiting.length > 0 ? [`a change waits for the restart of ${formatList(waiting)}`] : []),
     ],
   };

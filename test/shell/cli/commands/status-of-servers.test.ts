@@ -133,6 +133,17 @@ test('a leader with two names is one leader', async () => {
   expect(found).toMatchObject({ conflicts: [], members: { length: 1 } });
 });
 
+test('a typing error in the string is named', async () => {
+  const { first } = await ensemble();
+  const text = async (servers: string) => {
+    const { out, err } = await run(tmpdir(), 'status', servers);
+    return (out + err).replaceAll(/\s+/g, ' ');
+  };
+  expect(await text(`${first},${host}:1`)).toContain(`${host}:1 of the connection string is none of them`);
+  expect(await text(`${host}:1`)).toContain('each with its client port');
+  expect(await text(`${first},${host}:218l`)).toContain('218l, which is no number');
+});
+
 test('a load balancer is no member', async () => {
   const { answers } = await ensemble();
   const found = await statusOf(await listen(...answers));
