@@ -46,8 +46,10 @@ export interface RestartRequest {
    * between.
    */
   readonly upgradeTo?: readonly string[];
-  /** `--keep-pods` or `--new-pods`. Without one, a pod is new only if a new container would not be enough. */
-  readonly pods?: 'keep' | 'new';
+  /** Only the containers restart. Without this and `newPods`, a pod is new only if a new container would not be enough. */
+  readonly keepsPods?: true;
+  /** Each pod is new. */
+  readonly newPods?: true;
   readonly work: {
     /** A shell command for the host of each member, while its server is stopped. */
     readonly whileStopped?: string;
@@ -282,4 +284,13 @@ export function missingFrom(other: Ensemble, ensemble: Ensemble): readonly Addre
     .map((member) => member.address)
     .filter((address) => idOf(other, address) === undefined)
     .sort(byCodeUnit);
+}
+
+/** The option by which a restart on Kubernetes chooses for all its pods. Null: it has none. */
+export function podsOptionOf({
+  keepsPods,
+  newPods,
+}: Pick<RestartRequest, 'keepsPods' | 'newPods'>): string | null {
+  if (keepsPods === true) return '--keep-pods';
+  return newPods === true ? '--new-pods' : null;
 }

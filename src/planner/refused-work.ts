@@ -1,6 +1,6 @@
 // The kinds of work that a platform refuses as a whole, whatever the state of its cluster.
 
-import type { Change } from '../model/change.js';
+import { type Change, podsOptionOf } from '../model/change.js';
 import { movesFiles } from '../model/change/setting.js';
 import { compact } from '../model/compact.js';
 import { sameEnsemble } from '../model/ensemble.js';
@@ -12,11 +12,12 @@ import { workOn } from './work/stage-work.js';
 /** Why the platform does not make this change, and what to do instead. Null: it has no such objection. */
 export function refusalOfChange(platform: string, change: Change): Fault | null {
   const { capabilities, title } = traitsOf(platform);
-  if (change.kind === 'restart' && change.pods !== undefined && !capabilities.replicas)
+  const option = change.kind === 'restart' ? podsOptionOf(change) : null;
+  if (option !== null && !capabilities.replicas)
     return {
       rule: 'refused-work',
-      place: `--${change.pods}-pods`,
-      message: `--${change.pods}-pods is for a StatefulSet of Kubernetes. A ${title} cluster has no pods.`,
+      place: option,
+      message: `${option} is for a StatefulSet of Kubernetes. A ${title} cluster has no pods.`,
       remedy: 'Use --restart alone.',
     };
   if (change.kind !== 'replicas' || capabilities.replicas) return refusalOf(platform, workInChange(change));

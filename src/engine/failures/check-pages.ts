@@ -461,7 +461,7 @@ const pages: Readonly<Record<CheckCode, Omit<FailureEntry, 'responsible'>>> = {
   },
   'not-in-list': {
     meaning:
-      'On Kubernetes: the dynamic server list lacks this pod. It has no vote, and each start ends with "My id … not in the peer list".',
+      'On Kubernetes: the dynamic server list lacks this pod, or has it in a wrong domain. Without a line it has no vote, and each start ends with "My id … not in the peer list".',
     cause:
       "A probe has removed it, and was cut off before it added it again, as Pravega's can be. Or the pod has returned with its claim from a smaller ensemble.",
     evidence: listEvidence,

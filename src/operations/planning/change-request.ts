@@ -11,7 +11,7 @@ import {
 } from '../../model/address-sets/address-list.js';
 import { listItems } from '../../model/address-sets/list-items.js';
 import { hostParts } from '../../model/address-sets/typed-host.js';
-import type { Change, RestartRequest } from '../../model/change.js';
+import { type Change, podsOptionOf, type RestartRequest } from '../../model/change.js';
 import { parseSetting } from '../../model/change/setting.js';
 import { parseRelease, versionPlaceholder } from '../../model/change/upgrade.js';
 import { type Ensemble, sortedEnsemble } from '../../model/ensemble.js';
@@ -206,18 +206,18 @@ export function noChangeError(
   );
 }
 
-function requestedPods({ keepPods, newPods }: ChangeRequest): Pick<RestartRequest, 'pods'> {
+function requestedPods({ keepPods, newPods }: ChangeRequest): Pick<RestartRequest, 'keepsPods' | 'newPods'> {
   if (keepPods === true && newPods === true)
     throw badInput('--keep-pods can’t be combined with --new-pods.', '  Give one or the other, or neither.');
-  if (keepPods === true) return { pods: 'keep' };
-  return newPods === true ? { pods: 'new' } : {};
+  if (keepPods === true) return { keepsPods: true };
+  return newPods === true ? { newPods: true } : {};
 }
 
 export function requestedChange(request: ChangeRequest): Change {
-  const { pods } = requestedPods(request);
-  if (pods !== undefined && !namesRestart(request))
+  const option = podsOptionOf(requestedPods(request));
+  if (option !== null && !namesRestart(request))
     throw badInput(
-      `--${pods}-pods works only with --restart.`,
+      `${option} works only with --restart.`,
       '  Each other change makes new pods, so leave it out there.',
     );
   if (request.replicas !== undefined) {

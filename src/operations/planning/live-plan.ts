@@ -5,6 +5,7 @@ import { type ClusterSnapshot, longestSyncMs } from '../../engine/observe/cluste
 import type { PassedCheck } from '../../engine/observe/preflight.js';
 import type { KnownObserver } from '../../engine/contract/observer.js';
 import { plannedTasksOf } from '../../engine/tasks/planned-tasks.js';
+import { podsOptionOf } from '../../model/change.js';
 import { compareVersions } from '../../model/change/upgrade.js';
 import { type Address, addressesIn, type Ensemble, idOf, noObservers } from '../../model/ensemble.js';
 import { familyOf } from '../../model/family.js';
@@ -383,7 +384,7 @@ async function withPodsKept(
   stop: AbortSignal,
 ): Promise<Plan> {
   const change = requestedChange(request);
-  if (withNeededPods === undefined || change.kind !== 'restart' || change.pods !== undefined) return plan;
+  if (withNeededPods === undefined || change.kind !== 'restart' || podsOptionOf(change) !== null) return plan;
   const { schema: _, ...kept } = await within(90_000, stop, (signal) => withNeededPods(plan, signal));
   return withSchema(kept);
 }

@@ -33,7 +33,7 @@ export function restartStages(
   };
   const upgrade = upgradeRounds(request);
   if (upgrade?.ok === true) return build(upgrade.value);
-  if (change.pods === 'keep')
+  if (change.keepsPods === true)
     return build([{ ...plainRestarts(servers), how: { kind: 'container', kept: { kind: 'all' } } }]);
   if (settings === undefined) return build([{ ...plainRestarts(servers), whileStopped }]);
   const rounds = settingRounds(request, settings);

@@ -106,6 +106,13 @@ describe.skipIf(lacking !== null)(`a dynamic server list${lacking === null ? '' 
     await zk.expectWhole();
   });
 
+  test('gives a pod its own name, if the list has it in another domain', async () => {
+    const zk = await install('domain');
+    await zk.reconfig('-add', 'server.2=zk-1.zk-headless.old.svc.cluster.local:2888:3888:participant;2181');
+    await zk.follow('not-in-list on zk-1');
+    await zk.expectWhole();
+  });
+
   test('gives a pod with a wrong file the committed list', async () => {
     const zk = await install('stale');
     await zk.inPod('zk-1', `sed -i '/^server.2=/!d' ${listFile}`);

@@ -1,6 +1,8 @@
 // Which pods `apply --restart` keeps, and the sessions of clients, on a real Kubernetes cluster. kazoo is the judge.
 // @module-tag long
 
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
 import { sweep } from '../../support/all-cases.js';
@@ -66,6 +68,8 @@ describe.skipIf(lacking !== null)(`a restart${lacking === null ? '' : ` (${lacki
 
     expect(await restart()).toEqual([true, 'ZOO_A=1 ZOO_B=1 ZOO_C=1', because('with the new template')]);
     expect(expectStatus(await zk.run('plan', '--restart', pod), 0)).toContain('only the containers');
+    const saved = join(zk.home, 'kept.json');
+    writeFileSync(saved, (await zk.run('plan', '--restart', pod, '-o', 'json')).out);
     await zk.kubectl(
       'patch',
       'configmap',
@@ -74,6 +78,7 @@ describe.skipIf(lacking !== null)(`a restart${lacking === null ? '' : ` (${lacki
       '-p',
       '[{"op":"remove","path":"/data/ZOO_B"}]',
     );
+    expect(expectStatus(await zk.run('apply', saved, '--yes'), 5)).toContain('the plan keeps the pod, but');
     expect(await restart()).toEqual([true, 'ZOO_A=1 ZOO_C=1', because('the ConfigMap conf has changed')]);
     await zk.kubectl('patch', 'secret', 'login', '-p', '{"stringData":{"ZOO_C":"not-to-be-shown"}}');
     await zk.kubectl('label', 'pod', pod, 'touched=later');

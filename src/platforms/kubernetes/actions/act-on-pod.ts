@@ -66,7 +66,7 @@ async function staysIn(
   if (need === undefined) return true;
   if (need.kind === 'unanswered') return unfinished('unknown', need.reason, 'resume the run');
   if (need.kind === 'missing')
-    return failed(`${need.reason}, so the server would not start again`, 'create it again');
+    return failed(`${need.reason}, so the server would not start again`, 'put it back');
   context.request?.(`${address} gets a new pod, because ${need.reason}.`);
   return false;
 }

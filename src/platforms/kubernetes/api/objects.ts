@@ -37,7 +37,13 @@ const probe = z.object({
 });
 
 /** A ConfigMap or a Secret. */
-const source = z.object({ name: z.string(), optional: z.boolean().optional() });
+const source = z.object({
+  name: z.string(),
+  optional: z.boolean().optional(),
+  /** The key of a variable, or the keys of a volume. */
+  key: z.string().optional(),
+  items: z.array(z.object({ key: z.string() })).optional(),
+});
 
 const container = z.object({
   name: objectName,
@@ -90,7 +96,7 @@ const podSpec = z.object({
       name: z.string(),
       persistentVolumeClaim: z.object({ claimName: z.string() }).optional(),
       configMap: source.optional(),
-      secret: z.object({ secretName: z.string(), optional: source.shape.optional }).optional(),
+      secret: source.omit({ name: true }).extend({ secretName: z.string() }).optional(),
       projected: z
         .object({ sources: listOf(z.object({ configMap: source.optional(), secret: source.optional() })) })
         .optional(),

@@ -12,6 +12,7 @@ import { hazardWords } from '../../../model/releases.js';
 import { countWords, formatList } from '../../../model/wording.js';
 import type { Plan } from '../../../planner/plan.js';
 import { plannedReleases } from '../../../planner/stage-releases.js';
+import type { KeptPods } from '../../../planner/work/rolling.js';
 import { isPlainRestart, keptPodsIn, withKeptPods } from '../../../planner/work/stage-work.js';
 import { readConnections } from '../../../servers/actions/clients/read-clients.js';
 import type { HostClient } from '../../../servers/host/run-script.js';
@@ -66,25 +67,26 @@ export async function checkKeptPods(
 ): Promise<PodFates> {
   const [pods, kept] = [touchedBy(plan), keptPodsIn(plan)];
   const isHeld = (pod: Address): boolean => held?.pods.includes(pod) === true;
-  const isAsked = kept.kind !== 'all' && plan.stages.every(isPlainRestart);
+  const isRestart = plan.stages.every(isPlainRestart);
   const running = pods.filter((pod) => !isStopped(hosts, view, plan, pod));
-  const needs = await newPodNeeds(hosts, view, isAsked ? running : []);
+  const needs = [...(await newPodNeeds(hosts, view, isRestart ? running : []))];
   const replaced = pods.filter(
-    (pod) =>
-      kept.kind === 'none' ||
-      isHeld(pod) ||
-      (kept.kind === 'unchanged' && (kept.except.includes(pod) || needs.has(pod))),
+    (pod) => kept.kind === 'none' || isHeld(pod) || (kept.kind === 'unchanged' && kept.except.includes(pod)),
   );
+  const fateOf = (pod: Address): Fate => {
+    if (isHeld(pod)) return 'held';
+    return replaced.includes(pod) || kept.kind === 'none' ? 'new' : kept.kind;
+  };
   const staying = pods.filter((pod) => !replaced.includes(pod));
   const faults = await Promise.all(
     (kept.kind === 'all' ? pods : []).map((pod) => keptPodProblems(hosts, view, pod)),
   );
   const problems = [
     ...faults.flat(),
-    ...(held === null || !plan.stages.every(isPlainRestart) ? [] : heldHint(held, kept.kind === 'all')),
-    ...needProblems(new Map([...needs].filter(([pod, { kind }]) => kind === 'missing' || !isHeld(pod)))),
+    ...(held === null || !isRestart ? [] : heldHint(held, kept.kind === 'all')),
+    ...needProblems(needs.map(([pod, need]) => ({ pod, ...need, fate: fateOf(pod) }))),
     ...hintFor(
-      isAsked ? replaced.filter((pod) => !running.includes(pod)) : [],
+      isRestart ? replaced.filter((pod) => !running.includes(pod)) : [],
       'will get a new pod, because the server does not serve',
       'the claims stay',
     ),
@@ -115,26 +117,39 @@ function heldHint({ pods, hazard }: HeldPods, isDespite: boolean): readonly Host
   );
 }
 
-/** One line for each reason. `imageHints` has that of a new template. */
-function needProblems(needs: ReadonlyMap<Address, NewPodNeed>): readonly HostProblem[] {
-  return [...Map.groupBy(needs, ([, { reason }]) => reason).values()].flatMap((group) => {
-    const pods = formatList(group.map(([pod]) => pod));
-    return group.slice(0, 1).flatMap(([, { kind, reason }]) => {
+/** What the plan does with a pod. `all` and `unchanged` keep it, as in `KeptPods`. */
+type Fate = 'new' | 'held' | KeptPods['kind'];
+type PodNeed = NewPodNeed & { readonly pod: Address; readonly fate: Fate };
+
+/** One line for each reason. */
+function needProblems(needs: readonly PodNeed[]): readonly HostProblem[] {
+  return [...Map.groupBy(needs, ({ fate, reason }) => `${fate} ${reason}`).values()].flatMap((group) =>
+    group.slice(0, 1).flatMap((need) => needProblem(formatList(group.map(({ pod }) => pod)), need) ?? []),
+  );
+}
+
+function needProblem(pods: string, { kind, reason, fate }: PodNeed): HostProblem | null {
+  if (kind === 'missing')
+    return hostProblem(pods, `${reason}, so the server would not start again`, 'put it back');
+  switch (fate) {
+    case 'held':
+      return null;
+    case 'all':
+      return kind === 'changed'
+        ? hostHint(pods, `can miss a change: ${reason}`, `to roll it out, ${withNewPods}`)
+        : null;
+    case 'unchanged':
+      return hostProblem(pods, `the plan keeps the pod, but ${reason}`, 'make the plan again');
+    case 'new': {
       const seen = `will get a new pod, because ${reason}`;
-      switch (kind) {
-        case 'template':
-          return [];
-        case 'missing':
-          return [hostProblem(pods, `${reason}, so the server would not start again`, 'create it again')];
-        case 'changed':
-        case 'container':
-          return [hostHint(pods, seen, 'the run stops at the first pod that does not return')];
-        case 'unseen':
-        case 'unanswered':
-          return [{ ...hostHint(pods, seen, 'if nothing has changed, add --keep-pods'), option: keepPods }];
-      }
-    });
-  });
+      if (kind === 'unseen' || kind === 'unanswered')
+        return { ...hostHint(pods, seen, 'if nothing has changed, add --keep-pods'), option: keepPods };
+      // `imageHints` has the line for a new template.
+      return kind === 'template'
+        ? null
+        : hostHint(pods, seen, 'the run stops at the first pod that does not return');
+    }
+  }
 }
 
 /** Any client can have resolved the name of a replaced pod, whichever member serves it now. */

@@ -40,7 +40,8 @@ export function javaClientCommand(server: JavaProcess, port: number): readonly s
  */
 export function renewLogScript(client: readonly string[]): string {
   const words = client.map((word) => inScript(word)).join(' ');
-  return `yes "set /zookeeper/absent 0" | head -n 600 | ${words} 2>&1 | grep -c "Node does not exist"`;
+  const writes = `awk -v line="set /zookeeper/absent 0" "BEGIN { while (n++ < 600) print line }"`;
+  return `${writes} | ${words} 2>&1 | grep -c "Node does not exist"`;
 }
 
 /** The words of a shell that gives a pod this list. `zoo.cfg` names the new file, and the former one stays. */

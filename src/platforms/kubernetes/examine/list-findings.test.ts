@@ -243,3 +243,12 @@ test('the client gets a short class path', () => {
     '/zk/lib/*:/zk/conf',
   ]);
 });
+
+test('an entry in another domain gets its own name', () => {
+  const lines = [1, 2, 3].map((id) => [id, valueOf(id).replace('zk-1.zk-headless', 'zk-1.old')] as const);
+  const wrong = listOfPods(cluster, 5n, lines);
+  const follows: State = { server: 'serves', file: wrong, committed: null };
+  const findings = findingsOf([{ ...follows, committed: wrong }, follows, follows]);
+  expect(findings).toMatchObject([{ code: 'not-in-list', host: 'zk-1' }]);
+  expect(findings[0]?.byHand?.lines).toEqual([expect.stringContaining(`server.2=${valueOf(2)}`)]);
+});

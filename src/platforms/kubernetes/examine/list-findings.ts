@@ -139,6 +139,7 @@ function seenOf({ view, comparison, pods }: ListFacts, fault: ListFault): string
         ? `it crashes, because its own dynamic file lacks it, although ${right}`
         : `its dynamic file has ${entriesWords(file)}, but ${right}`;
     case 'not-in-list': {
+      if (entryOf(list, pod) !== undefined) return `the dynamic list has it under a wrong name: ${right}`;
       const cause = pods.find((one) => one.pod === pod)?.cause ?? null;
       const effects = {
         serves: 'it serves without a vote, and would crash at its next start',
@@ -226,6 +227,12 @@ function wayOfPod(
   const own = pods.find(({ pod }) => pod === name);
   const id = cluster.found.pods.find(({ address }) => address === name)?.id;
   invariant(own !== undefined && id !== undefined, `${name} is a pod of the StatefulSet`);
+  const misnamed = list.entries.find(({ pod, listedAs }) => pod === name && listedAs !== undefined);
+  if (misnamed !== undefined)
+    return {
+      purpose: `give ${name} its own name in the server list`,
+      lines: [reconfig('-add', entryLine(misnamed))],
+    };
   if (own.server === 'empty') return { remedy: 'wait until its start script has added it' };
   // The fault forbids a rebuild, but the new start replaces damaged data too.
   const isDamaged = own.cause !== null && needsRebuild(own.cause);

@@ -15,6 +15,8 @@ export interface ListEntry {
   readonly role: 'participant' | 'observer';
   /** Such as `zk-1.zk-headless:2888:3888:participant;0.0.0.0:2181`. */
   readonly value: string;
+  /** Set if the line has this host, whose domain is not that of the other pods. `value` then has the right one. */
+  readonly listedAs?: string;
 }
 
 export interface DynamicList {
@@ -73,18 +75,28 @@ export function listOfPods(
   version: bigint,
   lines: Iterable<readonly [number, string]>,
 ): DynamicList | null {
-  const domains = new Set<string>();
-  const entries: ListEntry[] = [];
+  const read: (ListEntry & { readonly domain: string })[] = [];
   for (const [id, value] of lines) {
     const server = parseServerValue(value, '3.6');
     const host = server?.addresses[0].host ?? '';
     const pod = podInName(kubernetes.statefulSet, host);
     if (server === null || pod === null) return null;
     if (found.pods.every((one) => one.address !== pod || one.id !== id)) return null;
-    domains.add(host.slice(pod.length));
-    entries.push({ id, pod, role: server.role, value });
+    read.push({ id, pod, role: server.role, value, domain: host.slice(pod.length) });
   }
-  return domains.size === 1 ? { version, entries: entries.toSorted((a, b) => a.id - b.id) } : null;
+  const usual = read.find(
+    ({ domain }) => 2 * read.filter((one) => one.domain === domain).length > read.length,
+  )?.domain;
+  // With the name and the id of a wanted pod, a line means that pod, whatever its domain is.
+  const isOwn = ({ pod }: ListEntry): boolean => found.pods.some((one) => one.address === pod && one.isVoter);
+  if (usual === undefined || read.some((one) => one.domain !== usual && !isOwn(one))) return null;
+  const entries = read.map(({ domain, ...entry }): ListEntry => {
+    const listedAs = entry.pod + domain;
+    return domain === usual
+      ? entry
+      : { ...entry, value: entry.value.replaceAll(listedAs, entry.pod + usual), listedAs };
+  });
+  return { version, entries: entries.toSorted((a, b) => a.id - b.id) };
 }
 
 /** `existing`: all pods, also those that a smaller StatefulSet still has to end. Null: no list is known to be the right one. */
@@ -136,7 +148,7 @@ function faultOf(
   // With a quorum, its start script adds it.
   if (server === 'empty' && !isServed) return 'empty-pod';
   const entry = entryOf(list, pod);
-  if (entry === undefined) return 'not-in-list';
+  if (entry === undefined || entry.listedAs !== undefined) return 'not-in-list';
   if (server === 'lacks-own-id' || (file !== null && entriesWords(file) !== entriesWords(list)))
     return 'stale-list';
   return entry.role === 'observer' ? 'stays-observer' : null;
@@ -148,7 +160,11 @@ export function entryOf({ entries }: DynamicList, pod: Address): ListEntry | und
 
 /** Such as `1:zk-0,2:zk-1 (observer)`. */
 export function entriesWords({ entries }: DynamicList): string {
-  return entries.map(({ id, pod, role }) => `${id}:${pod}${role === 'observer' ? ' (observer)' : ''}`).join();
+  return entries
+    .map(
+      ({ id, pod, role, listedAs = pod }) => `${id}:${listedAs}${role === 'observer' ? ' (observer)' : ''}`,
+    )
+    .join();
 }
 
 /** The entry of this pod in this role. A missing one gets the domain and the ports of another entry. */

@@ -69,6 +69,15 @@ test.each([
   expect(await needOf(mounted, answer)).toBe(kind);
 });
 
+test.each([
+  ['a variable', inServer({ env: [{ name: 'A', valueFrom: { secretKeyRef: { name: 'conf', key: 'a' } } }] })],
+  ['a volume', { volumes: [{ name: 'v', configMap: { name: 'conf', items: [{ key: 'a' }] } }] }],
+])('the key of %s must exist, also for a new template', async (_, spec) => {
+  expect(await needOf(spec, written(createdAt).replace('{', '{"data":{"a":""},'))).toBeUndefined();
+  expect(await needOf(spec, written(createdAt))).toBe('missing');
+  expect(await needOf({}, written(createdAt), spec, 'r2')).toBe('missing');
+});
+
 test('an optional ConfigMap that is gone does not keep a pod from starting', async () => {
   const spec = { volumes: [{ name: 'conf', configMap: { name: 'conf', optional: true } }] };
   expect(await needOf(spec, refused('NotFound'))).toBe('unseen');

@@ -43,11 +43,21 @@ export async function newPodNeeds(
       (path) => askApi({ place, signal }, 'get', path, podInputSchema),
     );
   const needOf = async (address: Address, pod: Pod): Promise<NewPodNeed | undefined> => {
-    if (hasOldTemplate(view, address)) return { kind: 'template', reason: 'the template has changed' };
+    const isOutdated = hasOldTemplate(view, address) && hosts.kept?.kind !== 'all';
+    const ofInputs = inputsOf(isOutdated ? view.set.spec.template.spec : pod.spec).map(async (input) =>
+      needFor(pod, input, await read(input)),
+    );
+    if (isOutdated)
+      return (
+        (await Promise.all(ofInputs)).find((need) => need?.kind === 'missing') ?? {
+          kind: 'template',
+          reason: 'the template has changed',
+        }
+      );
     const unseen = unseenInputOf(pod, view.set.spec.template.spec, found.container);
     const isRunning = podState(view, address, found.container).kind === 'runs';
     const asked = await Promise.all([
-      ...inputsOf(pod.spec).map(async (input) => needFor(pod, input, await read(input))),
+      ...ofInputs,
       ...(isRunning ? [containerNeed(hosts, address, pod)] : []),
     ]);
     const needs = unseen === null ? asked : [...asked, { kind: 'unseen', reason: unseen } as const];
@@ -63,9 +73,17 @@ export async function newPodNeeds(
 
 type InputAnswer = ApiAnswer<z.infer<typeof podInputSchema>>;
 
-function needFor(pod: Pod, { kind, name, isOptional }: PodInput, answer: InputAnswer): NewPodNeed | null {
+function needFor(
+  pod: Pod,
+  { kind, name, isOptional, keys }: PodInput,
+  answer: InputAnswer,
+): NewPodNeed | null {
   const input = `the ${kind} ${oneLine(name)}`;
   if (answer.kind === 'answered') {
+    const { data, binaryData } = answer.value;
+    const lacking = keys.find((key) => !data.includes(key) && !binaryData.includes(key));
+    if (lacking !== undefined)
+      return { kind: 'missing', reason: `${input} lacks the key ${oneLine(lacking)}` };
     const change = changeSince(pod, answer.value);
     if (change === 'unchanged') return null;
     return change === 'changed'

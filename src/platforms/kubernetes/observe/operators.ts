@@ -231,7 +231,7 @@ function pravegaDeployment(place: SetPlace): ReadPause {
       state: pods === 0 ? 'paused' : 'running',
       evidence: `its Deployment ${namespace}/${name} has replicas: ${pods}`,
       pause: { words: 'stop the operator, for all its ensembles', command: scale(0) },
-      start: { words: 'start the operator again', command: scale(1) },
+      start: { words: 'start the operator again, with more replicas if it had more', command: scale(1) },
     };
   };
 }

@@ -11,6 +11,8 @@ export interface PodInput {
   readonly name: string;
   /** A pod also starts without it. */
   readonly isOptional: boolean;
+  /** No container starts without these. */
+  readonly keys: readonly string[];
 }
 
 /** Each ConfigMap and Secret once. The volume of the service account is left out: the kubelet keeps that up to date. */
@@ -40,17 +42,24 @@ export function inputsOf({ containers, initContainers, volumes }: PodSpec): read
         ['ConfigMap', configMap],
         ['Secret', secret],
       ] as const
-    ).flatMap(([kind, source]) =>
-      source === undefined ? [] : [{ kind, name: source.name, isOptional: source.optional === true }],
-    ),
+    ).flatMap(([kind, source]) => (source === undefined ? [] : [{ ...source, kind }])),
   );
-  return [...Map.groupBy(inputs, ({ kind, name }) => `${kind}/${name}`).values()].flatMap(
-    (uses) => uses.find(({ isOptional }) => !isOptional) ?? uses.slice(0, 1),
-  );
+  return [...Map.groupBy(inputs, ({ kind, name }) => `${kind}/${name}`).values()].flatMap((uses) => {
+    const needed = uses.filter(({ optional }) => optional !== true);
+    const keys = needed.flatMap(({ key = [], items = [] }) => [key, items.map((item) => item.key)].flat());
+    return uses.slice(0, 1).map(({ kind, name }) => ({ kind, name, isOptional: needed.length === 0, keys }));
+  });
 }
 
-/** Only the metadata, so that no value of a Secret is kept. */
+const keysSchema = z
+  .record(z.string(), z.unknown())
+  .default({})
+  .transform((values) => Object.keys(values));
+
+/** No value of a Secret is kept. */
 export const podInputSchema = z.object({
+  data: keysSchema,
+  binaryData: keysSchema,
   metadata: z.object({
     creationTimestamp: z.string(),
     resourceVersion: z.string(),

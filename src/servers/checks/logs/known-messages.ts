@@ -600,7 +600,8 @@ export const messageTable: readonly (KnownMessage | LogNotice)[] = [
   },
   // Java.
   {
-    pattern: /NoSuchMethodError|ClassNotFoundException/,
+    // A server runs without the class of `OSMXBean`, which a slim Java lacks.
+    pattern: /NoSuchMethodError|ClassNotFoundException(?!: com\.sun\.management\.)/,
     severity: 'error',
     cause: 'a class is missing, or the jars do not fit each other or this Java',
     advice:
