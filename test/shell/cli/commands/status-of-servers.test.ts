@@ -133,15 +133,16 @@ test('a leader with two names is one leader', async () => {
   expect(found).toMatchObject({ conflicts: [], members: { length: 1 } });
 });
 
+async function textFor(servers: string): Promise<string> {
+  const { out, err } = await run(tmpdir(), 'status', servers);
+  return (out + err).replaceAll(/\s+/g, ' ');
+}
+
 test('a typing error in the string is named', async () => {
   const { first } = await ensemble();
-  const text = async (servers: string) => {
-    const { out, err } = await run(tmpdir(), 'status', servers);
-    return (out + err).replaceAll(/\s+/g, ' ');
-  };
-  expect(await text(`${first},${host}:1`)).toContain(`${host}:1 of the connection string is none of them`);
-  expect(await text(`${host}:1`)).toContain('each with its client port');
-  expect(await text(`${first},${host}:218l`)).toContain('218l, which is no number');
+  expect(await textFor(`${first},${host}:1`)).toContain(`${host}:1 of the connection string is none of them`);
+  expect(await textFor(`${host}:1`)).toContain('each with its client port');
+  expect(await textFor(`${first},${host}:218l`)).toContain('218l, which is no number');
 });
 
 test('a load balancer is no member', async () => {
