@@ -8,13 +8,21 @@ import { seriesName } from './change/upgrade.js';
  * - `full-stop`: a process that has outlived its leader must not serve again. So all servers stop when a leader ends.
  * - `hold`: a server that has missed an election must not start before a leader serves.
  * - `read-logs`: after an election, a follower with a hole in its log must get the data again.
+ * - `renew-log`: before an empty or a stopped server joins, the others must have got 500 transactions as voters.
  * - `full-stop-for-list`: the server list of running servers must not change.
  * - `restart-for-address`: a server must restart to find a peer whose name has a new address.
  * - `avoid`: no order of steps helps, and a near release lacks the fault.
  * - `advise`: no step provokes the loss, but a crash can.
  */
 export type HazardRemedy =
-  'full-stop' | 'hold' | 'read-logs' | 'full-stop-for-list' | 'restart-for-address' | 'avoid' | 'advise';
+  | 'full-stop'
+  | 'hold'
+  | 'read-logs'
+  | 'renew-log'
+  | 'full-stop-for-list'
+  | 'restart-for-address'
+  | 'avoid'
+  | 'advise';
 
 export interface Hazard {
   /** The number of the issue ZOOKEEPER-… at Apache. */
@@ -75,6 +83,14 @@ const hazards: readonly Hazard[] = [
     fault: 'can lose writes when a leader crashes after it has sent a snapshot',
     remedy: 'advise',
     losesWrites: true,
+  },
+  // The same commit has mended both faults. This one is older.
+  {
+    issue: 4925,
+    releases: ['3.5.0-3.9.3'],
+    fault: 'can leave a server that joins with only a part of the data when a former observer leads',
+    remedy: 'renew-log',
+    losesWrites: false,
   },
   {
     issue: 3829,

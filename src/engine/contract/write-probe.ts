@@ -26,6 +26,8 @@ export interface WriteProbe {
   read(): WriteProbeReading;
   /** Looks up every acknowledged write on each address, except those that were verified and deleted during the run. */
   verify(addresses: readonly Address[], signal: AbortSignal): Promise<WriteVerification>;
+  /** The remedy `renew-log` of `model/releases.ts`, through the first address that answers. False: none did. */
+  renewLog(addresses: readonly Address[], signal: AbortSignal): Promise<boolean>;
   /** Deletes all nodes of the run. Nodes that can't be deleted remain: they do no harm. Never throws. */
   clear(addresses: readonly Address[], signal: AbortSignal): Promise<void>;
   /** Ends the sessions and flushes the ledger. */

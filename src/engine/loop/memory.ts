@@ -28,6 +28,8 @@ export interface Memory {
   hasDigests: boolean;
   /** The last epoch in which the logs of the members had no hole: see `log-holes.ts`. */
   wholeLogsIn: number | null;
+  /** Whether this process has taken the remedy `renew-log` of `model/releases.ts`. */
+  hasRenewedLog: boolean;
   /** When this process began its last step, by `elapsedMs`. */
   stepBegunMs: number | null;
   /** The unread members for which the next step waits, and since when by `elapsedMs`. */
@@ -52,6 +54,7 @@ export function emptyMemory(): Memory {
     compared: null,
     hasDigests: false,
     wholeLogsIn: null,
+    hasRenewedLog: false,
     stepBegunMs: null,
     unread: null,
     provedFaults: null,

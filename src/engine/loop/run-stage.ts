@@ -1,12 +1,14 @@
 // The loop that takes the steps of one stage.
 
 import { addressesIn } from '../../model/ensemble.js';
+import { needsRemedy } from '../../model/releases.js';
 import type { Stage } from '../../planner/plan.js';
 import { workOn } from '../../planner/work/stage-work.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import type { Failure } from '../contract/failure.js';
 import { seedFailure } from '../gate/seed-progress.js';
 import { stepInFlight } from '../journal/run-state.js';
+import { releasesMet } from '../observe/release-rules.js';
 import { fenceTrialLeftMs } from '../observe/undone-steps.js';
 import { type Run, interruptionOf, type RunEnd } from '../run/run.js';
 import { awaitStepApproval, stopped, type WaitEnd } from '../tasks/wait-for-approval.js';
@@ -14,6 +16,7 @@ import { waitQuietTime } from '../tasks/quiet-time.js';
 import { defectBeforeStep } from './check-again.js';
 import { confirmRestarts, recordStoppedMember } from './confirm-restarts.js';
 import { decide, type Decision } from './decide.js';
+import type { Memory } from './memory.js';
 import { idleSteps, observeAndProve, type ProvedRound, type StageLoop } from './observe-and-prove.js';
 import { restartStuckLeader } from './stuck-leader.js';
 import { takeStep } from './take-step.js';
@@ -101,6 +104,7 @@ async function takeNextStep(
   }
   const defect = await defectBeforeStep(run, { stage, memory }, step, round);
   if (defect !== null) return defect === 'read-again' ? goOn : stopped(defect);
+  await renewLogOnce(run, memory, round);
   await recordStoppedMember(run, stage, step.host);
   memory.unread = null;
   memory.stepBegunMs = run.elapsedMs();
@@ -116,6 +120,12 @@ async function takeNextStep(
   if (result.kind === 'acted' && !isRepeated)
     memory.expectedSteps = round.remaining.slice(Math.max(1, idleSteps(round.stageState).length));
   return goOn;
+}
+
+/** If it fails, the comparison of the members finds a server that has got only a part of the data. */
+async function renewLogOnce(run: Run, memory: Memory, { gate }: ProvedRound): Promise<void> {
+  if (memory.hasRenewedLog || !needsRemedy(releasesMet(run.log.state(), gate.services), 'renew-log')) return;
+  memory.hasRenewedLog = await run.writeProbe.renewLog(servingOf(gate.services), run.signal);
 }
 
 /** The next round reads this record, and finds steps that stop the host and start it from an empty disk. */

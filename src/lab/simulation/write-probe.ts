@@ -91,6 +91,8 @@ export function simulatedWriteProbe(servers: SimulatedServers, load: SimulatedLo
   return {
     // A simulation leaves nothing behind.
     forgetEarlier: async () => undefined,
+    // Its leaders always send all data.
+    renewLog: async () => true,
     start: async (given) => {
       addresses = given;
       incarnation += 1;

@@ -1,6 +1,7 @@
 // The command lines that repair a dynamic server list by hand. None of them deletes a snapshot or a log. Pure.
 
 import { dirname, isAbsolute, join } from 'node:path/posix';
+import { renewingWrites } from '../../../clients/zookeeper/renew-log.js';
 import type { Address } from '../../../model/ensemble.js';
 import { typedCommand } from '../../../model/shell-word.js';
 import { type ServerProcess, variableIn } from '../../../servers/member/discover/server-process.js';
@@ -33,14 +34,10 @@ export function javaClientCommand(server: JavaProcess, port: number): readonly s
   return [java, '-Xmx64m', '-cp', [...new Set(entries)].join(':'), ...main];
 }
 
-/**
- * Pushes 600 writes that fail through the leader, which keeps its last 500 transactions in memory (`commitLogCount`). If it has
- * been an observer since its start, those of that time have the zxid 0. It then sends an empty server only the later
- * transactions, and no snapshot (`LearnerHandler.syncFollower`, seen on 3.9.3).
- */
+/** Does by hand what `renewRecentTransactions` does in a run. */
 export function renewLogScript(client: readonly string[]): string {
   const words = client.map((word) => inScript(word)).join(' ');
-  const writes = `awk -v line="set /zookeeper/absent 0" "BEGIN { while (n++ < 600) print line }"`;
+  const writes = `awk -v line="set ${renewingWrites.path} 0" "BEGIN { while (n++ < ${renewingWrites.count}) print line }"`;
   return `${writes} | ${words} 2>&1 | grep -c "Node does not exist"`;
 }
 

@@ -3,7 +3,9 @@
 import { forgetPending } from '../../../clients/write-probe/pending-writes.js';
 import { RunningWriteProbe, type WriteProbeOptions } from '../../../clients/write-probe/write-probe.js';
 import { type ClientReach, ownNode, serverReach } from '../../../clients/zookeeper/access.js';
+import { withConnection } from '../../../clients/zookeeper/connection.js';
 import { removeTree } from '../../../clients/zookeeper/node-tree.js';
+import { renewRecentTransactions } from '../../../clients/zookeeper/renew-log.js';
 import type { WriteProbe } from '../../../engine/contract/write-probe.js';
 import type { Address } from '../../../model/ensemble.js';
 
@@ -36,6 +38,10 @@ export function zookeeperWriteProbe(reach: ClientReach, place: WriteProbePlace):
         return { kind: 'unknown', reason: error instanceof Error ? error.message : String(error) };
       }
     },
+    renewLog: (addresses, signal) =>
+      throughFirst(addresses, (address) =>
+        withConnection({ ...serverReach(reach, address), signal }, renewRecentTransactions),
+      ),
     clear: (addresses, signal) => clearWrites(reach, addresses, 'every run', signal),
   };
 }
@@ -51,12 +57,20 @@ export async function clearWrites(
   signal: AbortSignal,
 ): Promise<void> {
   const node = of === 'every run' ? writesNode(reach) : `${writesNode(reach)}/${of.run}`;
+  await throughFirst(addresses, (address) => removeTree({ ...serverReach(reach, address), signal }, node));
+}
+
+async function throughFirst(
+  addresses: readonly Address[],
+  work: (address: Address) => Promise<unknown>,
+): Promise<boolean> {
   for (const address of addresses) {
     try {
-      await removeTree({ ...serverReach(reach, address), signal }, node);
-      return;
+      await work(address);
+      return true;
     } catch {
       // Try the next member.
     }
   }
+  return false;
 }
