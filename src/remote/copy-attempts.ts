@@ -1,4 +1,7 @@
 // When a copy that has broken off is continued, and when it is given up. Nothing limits the duration of a copy.
+//
+// No speed can be assumed for a laptop's line, or for the program behind `backup -`. The cost: a host that dies during a copy is
+// given up only after 30 s to about 4 minutes.
 
 import { commandLimitMs } from '../time/pace.js';
 import { pause } from './pause.js';

@@ -1,5 +1,16 @@
 // TCP connections inside the SSH connections of a transport. They need no further login, and open no TCP port on this
-// machine, which other users of a bastion could use. Reasons: docs/internals/decisions.md.
+// machine, which other users of a bastion could use.
+//
+// `ssh -W` tells whether a port is open, but costs a process, and a gate opens dozens of connections a second. So most connections
+// use `-O forward` to a Unix socket. These ways do not work:
+//
+// - A local TCP port or a SOCKS proxy: every user of a bastion could use it with the operator's rights.
+// - A second login for tunnels: it needs another touch of a hardware key, and gets the forwardings of `ssh_config`.
+// - `ssh -O proxy`: OpenSSH keeps a channel for each refused connection, and ends at its limit of channels.
+// - A relay program on the host: it would bypass an administrator's ban on forwarding.
+//
+// The cost: sshd logs each connection that a stopped server refuses. The gaps of the write probe include the round trip of the
+// tunnel, and each stall of less than half a second.
 
 import { spawn } from 'node:child_process';
 import { closeSync, openSync, readSync, statSync } from 'node:fs';

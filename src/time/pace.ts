@@ -2,6 +2,9 @@
 //
 // Callers name the limit that fits a quick host. Only answers raise it, so a dead host adds nothing. All hosts share one
 // pace: the cause is often common to them, as a jump host, a directory of accounts or an API server is.
+//
+// Hosts are slow during incidents, but a long fixed limit would make every command wait for a dead host. The cost: beside one slow
+// host, a host that hangs is given up later. And the first answer must come within the usual limit, or within `commandTimeout`.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 

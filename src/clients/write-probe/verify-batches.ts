@@ -1,3 +1,5 @@
+// Verifies and deletes the znodes of the write probe in batches: 448,000 of them would fill a heap of 256 MiB.
+
 import type { LedgerEntry } from './ledger.js';
 import type { PendingWrite, PendingWrites, WriteBatch } from './pending-writes.js';
 import { ZooKeeperError } from '../zookeeper/error.js';

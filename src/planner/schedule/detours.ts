@@ -1,4 +1,10 @@
 // Detours: after a fault, additional steps bring a member back before another one stops.
+//
+// - A member restarts by itself and can't join, because its list lacks a server of the quorum. It then gets the list of the others
+//   before another server stops, also in a rollback. That is impossible on DC/OS, on Kubernetes, with Kerberos between the servers,
+//   and while observers change. There the server that its list lacks stops first, and the members elect a leader.
+// - An outgoing member fails, and without it the stage would have an unplanned outage. If it has its data and the others serve, the
+//   run starts it again.
 
 import { membersOf, type ServerSet } from '../../model/bit-set.js';
 import type { Moment, ServerStep } from '../predict/predict.js';

@@ -2,8 +2,12 @@
 //
 // ZooKeeper is real. As in DC/OS, only a restart of this program reads a new server list.
 //
-// Differs from DC/OS (why: docs/internals/decisions.md): only a static list, no backups, index or cleanup; from 1.12
+// Differs from DC/OS: only a static list, no backups, index or cleanup; from 1.12
 // on, the original refuses to start with an unsynchronised clock; ZooKeeper gets 5 s to stop, not 0.1 s.
+//
+// The Exhibitor of DC/OS is not on Maven Central. Netflix' 1.5.6 is, but it lacks `--staticensemble`, the login and zk.pid, and it
+// makes rolling restarts of its own. A mistake of ours about Exhibitor would be in both the lab and the product. So
+// exhibitor/instance.ts stays small enough to compare with MonitorRunningInstance.java.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ownAddress, giveUp, readText, say, thisHost, writeText } from './host/host.js';

@@ -5,6 +5,10 @@
 //
 // A forward can also hang, as when several connections fail while a pod ends: it accepts connections, and never answers. So a
 // forward that has left a request unanswered gets no further connection.
+//
+// Each user of a machine can connect to the port of `kubectl port-forward`. So this file forwards ports itself, through a
+// `kubectl proxy` on a private Unix socket. It uses SPDY, because WebSockets need a request to the API server for each connection.
+// `kubectl proxy` does not send that protocol through the operator's proxy, so there each connection needs a `kubectl exec`.
 
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';

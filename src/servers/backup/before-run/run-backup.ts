@@ -1,4 +1,15 @@
 // The backup of a run: each member keeps a copy of its own files.
+//
+// - The copies stay on the members, because the data can have gigabytes and contain secrets. Every member has a backup, so a lost
+//   host does not matter.
+// - They are in the data directory, because in a container only that is on a volume. A rebuild of a DC/OS master removes that
+//   directory, so there they are in /var/lib/dcos/succession-backup.
+// - They are not hard links, because a running server shortens logs (`FileTxnLog.truncate`), and writes a snapshot again under the
+//   same name (`FileTxnSnapLog.save`). A recovery does keep hard links, because its servers are stopped.
+//
+// On DC/OS, the copy does not take Mesos' log, CockroachDB and etcd back to the same moment, but it has the apps of Marathon. No run
+// advises the vendor's `dcos-zk backup`, which stops ZooKeeper on one master for minutes. With three masters, that uses up the
+// failure tolerance, and up to 1.13.9 no service can start on any master meanwhile.
 
 import * as z from 'zod';
 import type { Task, TaskContext } from '../../../engine/contract/task.js';
@@ -61,7 +72,7 @@ export interface BackupSite {
   ) => Promise<readonly BackupAttempt[]>;
 }
 
-/** Copies the snapshots and logs that each of the running `members` has before the run (docs/internals/decisions.md). */
+/** Copies the snapshots and logs that each of the running `members` has before the run. */
 export function runBackupTask(
   { disks, readings, stays = false, further }: BackupSite,
   members: readonly Address[],

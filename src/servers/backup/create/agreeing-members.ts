@@ -1,4 +1,8 @@
 // Finds the members whose data a backup may take. ../../checks/data/same-data.ts decides which members differ.
+//
+// Members that differ are evidence that one archive would be wrong. Members that could not be compared are no such evidence, and an
+// ensemble of 3.4 under heavy writes must still get its backups. The comparison comes before the first byte, because a pipe can't be
+// taken back.
 
 import type { MemberFinding } from '../../../engine/contract/member-checks.js';
 import type { Address } from '../../../model/ensemble.js';

@@ -6,6 +6,12 @@
 // 4. Let the member commit another one. If the leader is still the same, all records that step 3 has seen are committed too.
 //
 // A server only appends to committed records. So from then on, an election or a new log changes none of the chosen bytes.
+//
+// Without these commits, a disk can lack acknowledged writes, or end with proposals that no quorum accepts. So there is no backup
+// without a quorum.
+//
+// Tar needs the size of a file before its content, so the files are checked on the host first. If no Java can run there, they travel
+// twice. With a temporary copy instead, `backup - | age` would leave unencrypted data on the operator's machine.
 
 import type { LastTransaction } from '../../../planner/recovery/recovery.js';
 import {

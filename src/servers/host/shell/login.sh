@@ -1,6 +1,10 @@
 # Functions that run a command of the operator, or start a server, as a plain `ssh HOST sudo sh -c COMMAND` would.
 # Nothing that a script has set reaches such a command. Call them in a subshell, and never with `&`: the shell
 # makes a background command ignore SIGINT and SIGQUIT, and all programs below it inherit that.
+#
+# Our scripts need `LC_ALL=C` and `no_proxy=*`, but a package manager or a server must get neither. `ssh` itself runs in
+# the operator's locale, because `SendEnv` would carry another one to the host. So `sudo` can refuse in another
+# language, and Succession then shows its message without an explanation.
 
 # Gives this shell the variables, the umask and the working folder that remote/shell/leave-login.sh has recorded.
 # It can overwrite any variable of the script, so keep what you need afterwards in the arguments.

@@ -1,4 +1,7 @@
 # Lowers the priority of heavy work, so that a server on this host gets the processor first.
+#
+# The checks of files and the copies of a run's backup use it. A second server does not, because it must copy the data
+# within time limits. Between control groups with a `cpu` controller, as with containers, their weights decide instead.
 
 # start_ticks PID: prints when the process began, in ticks of 10 ms since the boot.
 start_ticks() { sed 's/.*) //' "/proc/$1/stat" | cut -d ' ' -f 20; }

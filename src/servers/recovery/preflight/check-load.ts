@@ -2,6 +2,10 @@
 //
 // Each rule names its place in ZooKeeper. Where a server fails, the ensemble stays down. The others are worse: the server
 // starts, and serves other data.
+//
+// No server loads the data for a trial: that would take the memory of a serving member, and a pod has no second heap. On Kubernetes
+// the data also arrive only after the stop. So a new release of ZooKeeper can need a new rule. The computed heap is a lower bound:
+// real servers of 3.8.0 have needed up to 1.25 times as much.
 
 import {
   hostProblem,

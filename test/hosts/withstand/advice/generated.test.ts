@@ -1,4 +1,4 @@
-// A literal operator judges the advice after generated faults. docs/internals/fault-search.md has the demands and the variables.
+// A literal operator judges the advice after generated faults. docs/internals/fault-search.md has the variables.
 // @module-tag sweep
 
 import { testAdvice } from '../../../support/withstand/advice/advice-test.js';

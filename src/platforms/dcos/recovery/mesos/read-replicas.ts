@@ -1,4 +1,7 @@
 // Reads the replicas of Mesos' logs on the masters. A log has little more than one state, so it passes through memory.
+//
+// Only the content shows whether a replica is usable. It can be old, can have no vote, or can have a truncation without the write
+// before it: its copies would then start with an empty registry. `mesos-log read` needs a stopped master, so we read the files.
 
 import { buffer } from 'node:stream/consumers';
 import { extract } from 'tar-stream';

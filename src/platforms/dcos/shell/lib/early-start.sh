@@ -1,7 +1,23 @@
 # Asks an Exhibitor that has just started to start ZooKeeper at once. Left alone, Exhibitor starts ZooKeeper
 # at its first check, 30 s later. That check also remains the way out: no function here fails an action.
 #
-# docs/internals/decisions.md has the facts about Exhibitor, and their sources.
+# Exhibitor reports `serving` at its second check, and up to DC/OS 2.1.0 the other services of the master wait for that.
+# With the real Exhibitor of DC/OS 1.9.10, a request lets ZooKeeper serve after 2.6 s instead of 31 s, and the report
+# comes after 31 s instead of 60 s. The services still wait for a check at which ZooKeeper has a quorum.
+#
+# This script runs on the master, so it needs no open port, and goes on if Succession is killed. It asks only a process
+# with the planned server list, so the assumptions of the proof stay true.
+#
+# These facts are from the source of dcos/exhibitor, and were not tried. They hold for f665447 (DC/OS 1.9 and 1.10),
+# 4965c0c (1.11 to 2.0) and e6e232e (2.1 and 2.2).
+#
+# - No request can come before the server list is loaded, because the web server starts last (ExhibitorMain).
+# - A request writes myid and zoo.cfg, and runs `zkServer.sh start`. Exhibitor stays `latent` until its first check
+#   (StartInstance).
+# - A second request kills no server. But it ends a zkServer.sh that still runs, and could so lose zk.pid (ProcessMonitor).
+# - Without a quorum, ZooKeeper is first restarted at the third check, after 90 s (MonitorRunningInstance).
+# - If ZooKeeper does not listen yet at the first check, Exhibitor kills it and starts it again (KillRunningInstance).
+#   That is usual with one master, where Exhibitor checks every 2 s.
 
 . ./master.sh
 . ./exhibitor-request.sh
