@@ -1,18 +1,17 @@
 import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { linkedTests } from '../../../test/support/linked-tests.js';
 import { taskKinds } from '../../engine/contract/task-kinds.js';
 import { stepKinds } from '../../model/stage.js';
 
-const internals = fileURLToPath(new URL('../../../docs/internals', import.meta.url));
+const file = fileURLToPath(new URL('../../../docs/explanation/runbook-coverage.md', import.meta.url));
 
-test('docs/internals/runbook-coverage.md names only steps, tasks, commands and tests that exist', async () => {
-  const page = await readFile(join(internals, 'runbook-coverage.md'), 'utf8');
-  const commands = (await readdir(new URL('../commands', import.meta.url))).map((file) => file.split('.')[0]);
+test('docs/explanation/runbook-coverage.md names only steps, tasks, commands and tests that exist', async () => {
+  const page = await readFile(file, 'utf8');
+  const commands = (await readdir(new URL('../commands', import.meta.url))).map((name) => name.split('.')[0]);
   const known = new Set<string | undefined>([...stepKinds, ...taskKinds, ...commands]);
-  const tests = await linkedTests(join(internals, 'runbook-coverage.md'));
+  const tests = await linkedTests(file);
   const rows = page.split('\n').flatMap((line) => {
     const [, , work, shown] = line.split('|').map((cell) => cell.trim());
     return work === undefined || shown === undefined || /^(?:-|test$)/.test(shown) ? [] : [{ work, shown }];
