@@ -31,7 +31,7 @@ const after = (steps: readonly Step[], options?: HistoryOptions): Promise<Histor
   read({ 'log.1': Object.values(logOf(Buffer.concat(recordsOf(steps))))[0] ?? '' }, options);
 const times = (count: number, steps: (index: number) => readonly Step[]): Step[] =>
   Array.from({ length: count }, (_, index) => steps(index)).flat();
-const textOf = (found: History): string => documentText(historyDocument(found), plainPalette);
+const textOf = (found: History): string => documentText(historyDocument(found, false), plainPalette);
 
 const busy = (from: number): Step[] =>
   times(300, (turn) => {
@@ -137,6 +137,16 @@ describe('lines', () => {
       { kind: 'election', last: { zxid: '0x100000001' } },
     ]);
     expect(gaps).toEqual([]);
+  });
+
+  test('the text about one znode has only the events near its changes', async () => {
+    const ending = (first: number): Step[] => times(12, (index) => [['close', first + index]]);
+    const steps: Step[] = [['set /a'], ...ending(20), ['set /b', 1, 600_000], ...ending(40)];
+    const found = await after(steps, { path: '/a' });
+    expect(textOf(found).match(/sessions expired/g)).toHaveLength(1);
+    expect(documentText(historyDocument(found, true), plainPalette).match(/sessions expired/g)).toHaveLength(
+      2,
+    );
   });
 
   test('a printed command has the exact name, and no character that a terminal obeys', async () => {

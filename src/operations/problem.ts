@@ -3,6 +3,7 @@
 
 import type { LockHolder } from '../engine/contract/cluster-lock.js';
 import type { Failure } from '../engine/contract/failure.js';
+import type { OfferedOption } from '../engine/contract/host-problem.js';
 import type { Checked } from '../model/fault.js';
 import type { Finding } from '../planner/plan.js';
 import type { Verification } from '../planner/verify/verification.js';
@@ -19,8 +20,12 @@ export type Problem =
   | { readonly kind: 'unsafe-plan'; readonly verification: Verification }
   /** The cluster, or this machine, is not as the request assumes. */
   | { readonly kind: 'not-as-expected'; readonly lines: readonly string[] }
-  /** The hosts can't run the plan. */
-  | { readonly kind: 'not-ready'; readonly failure: Failure }
+  /** The hosts can't run the plan. `offeredOptions`: those of `apply` that lift the refusal under a condition. */
+  | {
+      readonly kind: 'not-ready';
+      readonly failure: Failure;
+      readonly offeredOptions?: readonly OfferedOption[];
+    }
   /** A living process drives a run on the cluster. `advice`: further lines that say what helps. */
   | { readonly kind: 'run-active'; readonly by: LockHolder; readonly advice: readonly string[] }
   /** Another process of this machine does the same work. */

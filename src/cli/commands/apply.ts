@@ -21,7 +21,7 @@ import {
   withNotifyOptions,
   giveUpDiskOption,
 } from '../options/run-options.js';
-import { commandAfterPlan, confirmedCommand, variantsOfApply } from '../plan/next-command.js';
+import { commandAfterPlan, confirmedCommand, variantsOfApply, withVariants } from '../plan/next-command.js';
 import { printPlan, showPlan } from '../plan/print-plan.js';
 import { type ConsentOptions, declinedError, promptForConsent } from '../run/consent.js';
 import { interruptsHint } from '../run/interrupts.js';
@@ -109,7 +109,10 @@ export function applyCommand(program: Program): Command {
         notifyCommand,
         notifyUrl,
       };
-      const outcome = unlessFailed(context, await apply(request, { ...operator, confirm }));
+      const outcome = unlessFailed(
+        context,
+        withVariants(await apply(request, { ...operator, confirm }), self),
+      );
       if (outcome.kind === 'declined') throw declinedError();
       if ('run' in outcome) return program.end(await printOutcome(context, outcome));
       const { kind, plan, ...about } = outcome;

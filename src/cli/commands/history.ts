@@ -47,6 +47,6 @@ export function historyCommand(program: Program): Command {
       const { since, until, limit = details || output === 'json' ? undefined : linesInText } = options;
       const request = { ...chosenSource(options), path, since, until, details, limit, home };
       const outcome = unlessFailed(context, await history(request, terminalOperator(context)));
-      printResult(context, outcome.history, viewsOf(historyDocument(outcome.history)));
+      printResult(context, outcome.history, viewsOf(historyDocument(outcome.history, details)));
     });
 }

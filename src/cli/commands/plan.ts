@@ -13,7 +13,7 @@ import {
 import { detailsOption, EnvironmentCommand } from '../options/environment-command.js';
 import { clusterOption, inputOf } from '../options/file-options.js';
 import { soakOption } from '../options/run-options.js';
-import { commandAfterPlan, spellOutStatus, variantsOfApply } from '../plan/next-command.js';
+import { commandAfterPlan, spellOutStatus, variantsOfApply, withVariants } from '../plan/next-command.js';
 import { printChecklist, printPlan } from '../plan/print-plan.js';
 import { terminalOperator, unlessFailed } from '../terminal/terminal-operator.js';
 import type { Program } from '../terminal/terminal.js';
@@ -95,7 +95,7 @@ export function planCommand(program: Program): Command {
       const outcome = await planChange(request, terminalOperator(context));
       const assumption = assumedPlatformLines(options);
       if (outcome.kind === 'failed' && outcome.problem.kind === 'invalid-change') context.warn(...assumption);
-      const { kind, plan, checklist, ...about } = unlessFailed(context, outcome);
+      const { kind, plan, checklist, ...about } = unlessFailed(context, withVariants(outcome, command));
       // As text, the line is part of the result: it must stay above the advice in a saved plan too.
       for (const line of assumption)
         if (context.output === 'text') context.terminal.out(`${line}\n`);

@@ -3,9 +3,13 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Command } from 'commander';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { notReady } from '../../engine/contract/host-problem.js';
+import { giveUpOption } from '../../engine/contract/kept-disk.js';
 import { main } from '../main.js';
 import { processTerminal } from '../terminal/terminal.js';
+import { withVariants } from './next-command.js';
 
 let home: string;
 beforeAll(async () => {
@@ -28,6 +32,18 @@ test('after a plan without a cluster it rehearses the same change', async () => 
     next: ['rehearse', ...members, '--replace', 'zk2=zk4', '--home', home, '--zookeeper', '3.8'],
   });
   expect((await command(...plan.next, '--simulate')).status).toBe(0);
+});
+
+test('a refusal that options lift has the whole command with them', () => {
+  const apply = new Command('apply').option('--rebuild <A>').parse(['--rebuild', 'zk1'], { from: 'user' });
+  const offeredOptions = ['zk1', 'zk2'].map(giveUpOption);
+  const problem = { kind: 'not-ready', failure: notReady([], ''), offeredOptions, message: '' } as const;
+  const whole = expect.stringMatching(
+    / apply --rebuild zk1 --give-up-disk zk1 --give-up-disk zk2$/,
+  ) as string;
+  expect(withVariants({ kind: 'failed', problem }, apply)).toMatchObject({
+    problem: { failure: { commands: [{ command: whole }] } },
+  });
 });
 
 test('after a refusal it plans the change with the consent that helps', async () => {

@@ -1,10 +1,12 @@
 // The next command after a plan, with the options that the operator gave.
 
 import type { Command } from 'commander';
+import { optionWords } from '../../engine/contract/host-problem.js';
 import type { OfferedCommand } from '../../engine/contract/next-command.js';
 import { typedCommand } from '../../model/shell-word.js';
 import { formatList } from '../../model/wording.js';
 import type { AnnotatedPlan } from '../../operations/operator.js';
+import type { Failed } from '../../operations/problem.js';
 import { pastedState } from '../../operations/planning/pasted-state.js';
 import { versionsOf } from '../../output/plan/wording.js';
 import type { Consent, Plan } from '../../planner/plan.js';
@@ -14,6 +16,7 @@ import { reboots, rollingWorkOf } from '../../planner/work/stage-work.js';
 import { assumedPlatformLines } from '../options/assumed-platform.js';
 import { type ChangeOptions, hostsValue } from '../options/change-options.js';
 import { programName } from '../options/program-name.js';
+import { isFailed } from '../terminal/terminal-operator.js';
 
 /** What to type after a plan; null when there is nothing to do, or nothing that helps. */
 export function commandAfterPlan(plan: Plan, command: Command, hasCluster: boolean): OfferedCommand | null {
@@ -42,10 +45,21 @@ export function variantsOfApply(
   { offeredOptions = [] }: Pick<AnnotatedPlan, 'offeredOptions'>,
   command: Command,
 ): readonly OfferedCommand[] {
-  return offeredOptions.map(({ purpose, flag }) => ({
+  return [...Map.groupBy(offeredOptions, ({ purpose }) => purpose)].map(([purpose, options]) => ({
     purpose,
-    command: commandLine('apply', command, [flag]),
+    command: commandLine('apply', command, options.flatMap(optionWords)),
   }));
+}
+
+/** A refusal that an option lifts gets the whole command with that option. */
+export function withVariants<Outcome extends { readonly kind: string }>(
+  outcome: Outcome | Failed,
+  command: Command,
+): Outcome | Failed {
+  if (!isFailed(outcome) || outcome.problem.kind !== 'not-ready') return outcome;
+  const { problem } = outcome;
+  const commands = [...(problem.failure.commands ?? []), ...variantsOfApply(problem, command)];
+  return { ...outcome, problem: { ...problem, failure: { ...problem.failure, commands } } };
 }
 
 /** Replaces Exhibitor's status in `--current` by options that say the same, for the next command. */

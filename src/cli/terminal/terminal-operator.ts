@@ -9,6 +9,7 @@ import { blocksText } from '../../output/text/document-text.js';
 import { table } from '../../output/text/document.js';
 import { withConnections } from '../../servers/host/connections/connections.js';
 import { CommandError, exitStatusOf } from '../exit-status.js';
+import { wrapInWindow } from '../run/window.js';
 import { calculationProgress } from './progress.js';
 import type { CommandContext } from './terminal.js';
 
@@ -66,15 +67,19 @@ export function withCommandConnections<T>({ say }: CommandContext, work: () => P
  * The outcome of an operation. If it has failed, this ends the command with the problem and its exit status.
  */
 export function unlessFailed<Outcome extends { readonly kind: string }>(
-  { palette, terminal }: CommandContext,
+  context: CommandContext,
   outcome: Outcome | Failed,
 ): Outcome {
+  const { palette, terminal } = context;
   // The `message` of a problem repeats our commands.
   terminal.spare(isFailed(outcome) ? outcome.problem : outcome);
   if (!isFailed(outcome)) return outcome;
-  throw new CommandError(exitStatusOf(outcome.problem), problemLines(outcome.problem, palette));
+  throw new CommandError(
+    exitStatusOf(outcome.problem),
+    problemLines(outcome.problem, palette, wrapInWindow(context)),
+  );
 }
 
-function isFailed(outcome: { readonly kind: string }): outcome is Failed {
+export function isFailed(outcome: { readonly kind: string }): outcome is Failed {
   return outcome.kind === 'failed';
 }

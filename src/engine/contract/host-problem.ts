@@ -8,7 +8,13 @@ import { unreadRemedy } from './verdict.js';
 
 export interface OfferedOption {
   readonly flag: string;
+  readonly value?: string;
   readonly purpose: string;
+}
+
+/** The option on a command line. */
+export function optionWords({ flag, value }: OfferedOption): readonly string[] {
+  return value === undefined ? [flag] : [flag, value];
 }
 
 /** One thing that the operator must correct before the run, or should know. */
@@ -32,7 +38,7 @@ export interface HostProblem {
   readonly remedy: string;
   /** For a hint: commands that work after the run. */
   readonly laterCommands?: Failure['commands'];
-  /** For a hint: the option of `apply` that `remedy` offers, and the words that say when it is right. */
+  /** The option of `apply` that `remedy` offers, and the words that say when it is right. */
   readonly option?: OfferedOption;
   /** For a hint: the defects that the plan neither repairs nor depends on. */
   readonly defects?: readonly RemainingDefect[];
@@ -129,9 +135,10 @@ export function readinessOf(problems: readonly HostProblem[]): Readiness {
 
 /** The failure that names every fault. `expected`: what a ready cluster shows. */
 export function notReady(faults: readonly HostProblem[], expected: string): Failure {
-  const linesOf = (key: 'seen' | 'remedy'): readonly string[] => [
-    ...new Set(faults.map((fault) => `${fault.host}: ${fault[key]}`)),
-  ];
+  const linesOf = (key: 'seen' | 'remedy'): readonly string[] =>
+    [...Map.groupBy(faults, (fault) => fault[key])].map(
+      ([text, alike]) => `${formatList([...new Set(alike.map(({ host }) => host))])}: ${text}`,
+    );
   const [first = '', ...further] = linesOf('seen');
   return {
     code: 'preflight',

@@ -3,6 +3,7 @@
 import * as z from 'zod';
 import type { Address } from '../../model/ensemble.js';
 import { runNameSchema, zxidSchema } from '../../planner/recovery/recovery.js';
+import type { OfferedOption } from './host-problem.js';
 import { backupSchema } from './task-data.js';
 
 export const keptDiskSchema = z.object({
@@ -44,6 +45,11 @@ export interface RunDisks extends DiskRules {
   readonly served: readonly Address[];
   /** Resolves when the journal has the record. */
   readonly record: (kept: KeptDisk) => Promise<void>;
+}
+
+/** The option that {@link giveUpRemedy} names. */
+export function giveUpOption(host: Address): OfferedOption {
+  return { flag: '--give-up-disk', value: host, purpose: 'only if the served data are right' };
 }
 
 /** How the operator lets a run go on although this disk has another history. */

@@ -6,6 +6,7 @@ import type { Action } from './action.js';
 import type { DependentState, StepShortcuts } from './dependent.js';
 import type { Examination, ExamRequest } from './examination.js';
 import type { Condition, Expectation } from './expectation.js';
+import type { OfferedOption } from './host-problem.js';
 import type { HostObservation, HostQuestions, HostUnknown, SeedObservation } from './observation.js';
 import type { ServiceStatus } from './service-status.js';
 import type { TaskOutputs } from './task-data.js';
@@ -24,6 +25,8 @@ export type Outcome =
       readonly evidence: readonly string[];
       /** What to correct, as an instruction. */
       readonly remedy: string;
+      /** The option of `resume` that goes on without the correction. */
+      readonly option?: OfferedOption;
     };
 
 export interface ActionContext {

@@ -60,7 +60,9 @@ export function notificationOf(record: JournalRecord, state: RunState, by: strin
   if (event === undefined || request?.until !== undefined) return null;
   const failure = record.kind === 'run-stopped' ? notifiedFailure(record.failure, state) : null;
   const message =
-    failure === null ? messageOf(record, state, by) : `stopped (${failure.code}): ${failure.message}`;
+    record.kind === 'run-stopped' && failure !== null
+      ? eventMessage({ ...record, failure: { ...record.failure, message: failure.message } }, state)
+      : messageOf(record, state, by);
   return {
     schema: 'succession.notification/1',
     id: `${run}-${record.seq}`,

@@ -308,7 +308,7 @@ function beforeRunOf({ runTasks, log }: Run): readonly Task[] {
 }
 
 async function pauseBeforeStages(run: Run): Promise<RunEnd> {
-  return recordEnd(run, { kind: 'paused', reason: 'paused by the operator before the first stage' });
+  return recordEnd(run, { kind: 'paused', reason: 'at the request of the operator, before the first stage' });
 }
 
 /** Returns to the ensemble before the present stage. If a rollback has begun already, this continues it. */

@@ -1,9 +1,12 @@
 // Takes one step: checks the lock, journals the intent, lets the platform act, and journals the outcome.
 
+import { typedCommand } from '../../model/shell-word.js';
 import type { PlannedStep } from '../../planner/schedule/planned-step.js';
 import { stepVerb } from '../../planner/work/stage-work.js';
 import type { PauseWatch } from '../../time/pause-watch.js';
 import type { Failure } from '../contract/failure.js';
+import { type OfferedOption, optionWords } from '../contract/host-problem.js';
+import { offer, type OfferedCommand } from '../contract/next-command.js';
 import { outputsOf } from '../contract/task.js';
 import type { RunEvent } from '../journal/events.js';
 import { nextStepId, type RunState } from '../journal/run-state.js';
@@ -119,8 +122,17 @@ async function performStep(
     seen: outcome.evidence,
     expected: `${what} succeeds`,
     next: [outcome.remedy],
+    ...(outcome.option && { commands: resumeCommands(state.run, outcome.option) }),
   };
   return { kind: 'failed', failure };
+}
+
+function resumeCommands(run: string, option: OfferedOption): readonly OfferedCommand[] {
+  const plain = offer({ kind: 'resume', run }, 'continue');
+  return [
+    plain,
+    { purpose: option.purpose, command: `${plain.command} ${typedCommand(optionWords(option))}` },
+  ];
 }
 
 function reportOf(

@@ -104,7 +104,7 @@ export async function unreadForPlan(
     if (needed === 'all') return [finding];
     const lacking = needed.filter((check) => whyUnread(verdicts, [check], host) !== null);
     if (lacking.some((check) => check !== 'history')) return [finding];
-    const remedy = `${finding.remedy}. If the ensemble serves your znodes, and ${host} has no newer ones, let \`apply\` go on with --give-up-disk ${host}`;
+    const remedy = `${finding.remedy}. If the ensemble serves your znodes, and ${host} has no newer ones, repeat your command with --give-up-disk ${host}`;
     return lacking.length === 0 ? [] : [{ ...finding, remedy }];
   };
   return (await Promise.all([...members, ...added].map(findingsOn))).flat();

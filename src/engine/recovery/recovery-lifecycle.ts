@@ -88,7 +88,10 @@ type EarlyEnd = Extract<LifecycleEnd, { readonly kind: 'refused' | 'locked' | 'p
 
 /** Everything before the first stop. Returns null if the recovery can go on. */
 async function prepare(run: RecoveryRun): Promise<EarlyEnd | null> {
-  const paused = { kind: 'paused', reason: 'paused by the operator before any server was stopped' } as const;
+  const paused = {
+    kind: 'paused',
+    reason: 'at the request of the operator, before any server was stopped',
+  } as const;
   if (servedAtStart(run.log.state())) {
     const taken = await lockBeforeStop({ ...run, lock: run.clusterLock }, run.holder);
     if (run.signal.aborted) return paused;

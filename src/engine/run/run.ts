@@ -80,7 +80,9 @@ export function interruptionOf({ signal, pauseRequested }: Run): Interruption {
 /** Both interruptions leave a run that `resume` continues. */
 export function pausedBy(interruption: Exclude<Interruption, 'none'>): RunEnd {
   const reason =
-    interruption === 'abort' ? 'stopped at once by the operator' : 'paused by the operator between two steps';
+    interruption === 'abort'
+      ? 'stopped at once by the operator'
+      : 'at the request of the operator, between two steps';
   return { kind: 'paused', reason };
 }
 

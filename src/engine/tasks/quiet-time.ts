@@ -90,7 +90,7 @@ async function endAfterWatch(run: Run, id: string, watch: QuietWatchEnd): Promis
     await run.log.append({ kind: 'approval-given', id, by, via, from });
     return { kind: 'continue' };
   }
-  if (run.pauseRequested()) return paused('paused by the operator in a quiet time');
+  if (run.pauseRequested()) return paused('at the request of the operator, in a quiet time');
   if (watch.kind === 'failed') {
     const { failure } = watch;
     // A server whose data differ need not stop the run. The next gate finds it again, and the loop then

@@ -37,7 +37,7 @@ export async function soak(run: Run, stage: Stage): Promise<WaitEnd> {
   const leftMs = (): number => lengthMs - soakedMs(run.log.state());
   if (leftMs() <= 0 || isEndedByPerson(state)) return closeSoak(run, lengthMs);
   if (run.signal.aborted) return { kind: 'ended', end: pausedBy('abort') };
-  if (run.pauseRequested()) return paused('paused by the operator before the soak');
+  if (run.pauseRequested()) return paused('at the request of the operator, before the soak');
   const request = requestOf(state, stage, lengthMs, run.now() + leftMs());
   await run.approvalChannel?.forget(id);
   await run.log.append({ kind: 'approval-requested', ...request });
@@ -115,7 +115,7 @@ async function watchPiece(run: Run, stage: Stage, lengthMs: number): Promise<Wai
     await record(`paused by ${run.by}`);
     return run.signal.aborted
       ? { kind: 'ended', end: pausedBy('abort') }
-      : paused('paused by the operator in the soak');
+      : paused('at the request of the operator, in the soak');
   }
   await record();
   return null;

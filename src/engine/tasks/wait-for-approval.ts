@@ -119,7 +119,7 @@ async function awaitDecision(
         const { readsMissing } = run.writeProbe.read();
         if (readsMissing > 0) return stopped(missingWritesFailure(readsMissing));
         if (run.signal.aborted) return { kind: 'ended', end: pausedBy('abort') };
-        if (run.pauseRequested()) return paused('paused by the operator before an approval');
+        if (run.pauseRequested()) return paused('at the request of the operator, before an approval');
         await run.sleep(pollMs, run.signal);
       }
     });

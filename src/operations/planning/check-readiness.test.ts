@@ -3,6 +3,7 @@ import {
   ensembleHint,
   hintNote,
   hostHint,
+  hostProblem,
   notReady,
   sharedOnce,
 } from '../../engine/contract/host-problem.js';
@@ -19,6 +20,17 @@ test('a warning that hosts share stands once', () => {
     'zk2 runs an unknown Java; install one.',
     'The ensemble is small; add a member.',
   ]);
+});
+
+test('a refusal names a problem once, with all its hosts', () => {
+  const faults = [
+    ...['zk1', 'zk2'].map((host) => hostProblem(host, 'has no Java', 'install one')),
+    hostProblem('zk3', 'has an old Java', 'install one'),
+  ];
+  expect(notReady(faults, '')).toMatchObject({
+    seen: ['zk1 and zk2: has no Java', 'zk3: has an old Java'],
+    next: ['zk1, zk2 and zk3: install one'],
+  });
 });
 
 test('the remedy of a warning in a refusal says to which warning it belongs', () => {

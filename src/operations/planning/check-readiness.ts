@@ -105,7 +105,9 @@ export async function checkReadiness(
         )
       : null;
   const correction = onlyCorrection(faults, failure);
-  const offeredOptions = [...new Set(hints.flatMap(({ option }) => option ?? []))];
+  const offeredOptions = [
+    ...new Set((kind === 'not-ready' ? faults : hints).flatMap(({ option }) => option ?? [])),
+  ];
   return {
     findings,
     releases,

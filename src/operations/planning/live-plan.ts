@@ -166,7 +166,14 @@ async function planChecked(
   const restarts =
     needed === null ? restartsNeeded(plan, readiness.findings, readiness.refusal !== null) : null;
   if (restarts !== null) return planChecked(context, liveRequest, restarts);
-  if (readiness.refusal !== null) throw new ProblemError({ kind: 'not-ready', failure: readiness.refusal });
+  if (readiness.refusal !== null) {
+    const { offeredOptions } = readiness.remarks;
+    throw new ProblemError({
+      kind: 'not-ready',
+      failure: readiness.refusal,
+      ...(offeredOptions && { offeredOptions }),
+    });
+  }
   const plannedTasks = tasksOfRun(cluster, configured, observers);
   const planned = {
     kind,

@@ -23,8 +23,20 @@ const leaderSession = '0x0';
 const formerStateNote =
   '`succession tree PATH --before ZXID` shows the ACL from before a change, and with --value the value. `succession restore PATH --before ZXID --overwrite` brings both back.';
 
-export function historyDocument(history: History): Document {
-  const { path, source, deletions, writes, events, changes, totals, warnings } = history;
+/** An event so near to a change can explain it, such as an expired session. */
+const nearMs = 60_000;
+
+/** For a single znode, only the events near one of its changes. */
+function eventsOf({ events, changes }: History, hasDetails: boolean): History['events'] {
+  if (changes === null || hasDetails) return events;
+  return events.filter(({ first, last }) =>
+    changes.some(({ at }) => at >= first.at - nearMs && at <= last.at + nearMs),
+  );
+}
+
+export function historyDocument(history: History, hasDetails: boolean): Document {
+  const { path, source, deletions, writes, changes, totals, warnings } = history;
+  const events = eventsOf(history, hasDetails);
   const timeOf = shortTimes(history);
   const who = (session: string): readonly string[] =>
     history.clients === null ? [session] : [session, clientOf(history, session)];
@@ -33,7 +45,7 @@ export function historyDocument(history: History): Document {
   const ofWrites = writes.map((one) => [timeOf(one.first.at), ...who(one.session), writesWords(one)]);
   const isCut =
     deletions.length < totals.deletions ||
-    events.length < totals.events ||
+    (events === history.events && events.length < totals.events) ||
     (changes === null ? writes.length < totals.writes : changes.length < totals.changes);
   return {
     title: `History of ${path}, from ${source}`,
@@ -61,7 +73,9 @@ export function historyDocument(history: History): Document {
             table([...head, 'transaction', 'what'], ofChanges),
           )),
       ...section(
-        titleOf('The ensemble', events.length, totals.events, 'largest'),
+        events === history.events
+          ? titleOf('The ensemble', events.length, totals.events, 'largest')
+          : 'The ensemble, within a minute of a change',
         table(
           ['time (UTC)', 'what'],
           events.map((one) => [

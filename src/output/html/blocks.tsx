@@ -7,6 +7,7 @@ import {
   type Inline,
   isNumeric,
   plainText,
+  remedyLine,
   type Section,
   type Span,
   spansOf,
@@ -53,6 +54,8 @@ function BlockElement({ block }: { readonly block: Block }): JSX.Element {
       return <ol>{itemElements(block.items)}</ol>;
     case 'code':
       return <pre>{block.lines.join('\n')}</pre>;
+    case 'remedy':
+      return <pre>{remedyLine(block)}</pre>;
     case 'facts':
       return <Facts facts={block.facts} />;
     case 'table':

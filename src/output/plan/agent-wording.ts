@@ -22,7 +22,7 @@ export function agentSentences(plan: Plan, extent: 'short' | 'full', count?: num
   if (withoutMesosLeaderMs === undefined) return [];
   const rounds = roundsOf(plan);
   const hasNewLeader = withoutMesosLeaderMs > 0;
-  const restart = `${count ?? 'all'} ${count === 1 ? 'restarts' : 'restart'}${rounds > 1 ? ` ${rounds} times` : ''}`;
+  const restart = `${count === 1 ? 'one restarts' : `${count ?? 'all'} restart`}${rounds > 1 ? ` ${rounds} times` : ''}`;
   const sentences = compact([
     rounds === 0
       ? 'Agents: none restarts.'

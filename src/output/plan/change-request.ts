@@ -253,9 +253,9 @@ function riskAnswer(plan: Plan): Answer {
   if (fragile.length === 0)
     return least < 0
       ? { text: 'No server can fail while the service stops', more: '', tone: 'warn' }
-      : { text: `Always tolerates ${countWords(least, 'failure')}`, more: '' };
+      : { text: `The ensemble always tolerates ${countWords(least, 'failure')}`, more: '' };
   return {
-    text: `Tolerates no failure during ${fragile.length === steps.length ? 'any step' : `${fragile.length} of ${countWords(steps.length, 'step')}`}`,
+    text: `A failure would pause writes in ${fragile.length === steps.length ? 'every step' : `${fragile.length} of ${countWords(steps.length, 'step')}`}`,
     more: `If a member fails in ${namedSteps(fragile)}, writes pause until it is back.`,
     tone: 'warn',
   };

@@ -15,7 +15,7 @@ type Extent = 'short' | 'full';
 
 export function verdictBlocks(
   plan: Plan,
-  { assumesHealth = false, notReady: [obstacle] = [], correction }: SummaryContext,
+  { assumesHealth = false, notReady: [obstacle] = [], correction, notes = [] }: SummaryContext,
   extent: Extent,
 ): readonly Block[] {
   const change = `${changeWords(plan)}${plan.cluster === null ? '' : ` on ${plan.cluster}`}`;
@@ -31,7 +31,7 @@ export function verdictBlocks(
   return [
     ...answer.map(paragraph),
     list(serviceSentences(plan)),
-    paragraph(proofSentence(plan, extent)),
+    ...(extent === 'short' && isBugInNotes(plan, notes) ? [] : [paragraph(proofSentence(plan, extent))]),
     list(shortTimeSentences(plan)),
   ];
 }
@@ -40,6 +40,18 @@ function verdict({ proof }: Plan, assumesHealth: boolean): Span {
   if (proof.verdict !== 'safe') return span('warn', 'Not fully proved');
   if (proof.faults === 0) return span('warn', 'Safe only if nothing fails');
   return assumesHealth ? span('warn', 'Safe only if all members are healthy') : span('good', 'Safe');
+}
+
+/** With a cluster, a warning names the bug, with its hosts and its remedy. */
+function isBugInNotes(plan: Plan, notes: readonly string[]): boolean {
+  const { verdict: result, faults } = plan.proof;
+  const hazard = hazardIn(releasesInPlan(plan), 'avoid');
+  return (
+    result === 'safe' &&
+    faults > 0 &&
+    hazard?.losesWrites === true &&
+    notes.some((note) => note.includes(hazardWords(hazard)))
+  );
 }
 
 /** The proof is about a ZooKeeper without bugs. So it says more for a release without a known loss. */

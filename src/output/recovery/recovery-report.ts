@@ -14,8 +14,8 @@ import type { ReportBody, RunReport } from '../report/report.js';
 import { said, type ReportStatement, type ReportTopic, type TopicAnswer } from '../report/weights.js';
 import { list, type Section, section } from '../text/document.js';
 import { diskTable } from './recovery-document.js';
-import { clientSentences, damageSentences, neverStartSentences } from './recovery-warnings.js';
-import { cutSections, givenUpCountWords } from './source-details.js';
+import { clientReasonSentences, damageSentences, neverStartSentences } from './recovery-warnings.js';
+import { countCaveat, cutSections, givenUpCountWords } from './source-details.js';
 import { recoveredMastersSection } from './masters-section.js';
 
 export function recoveryTopics(report: RunReport, recovery: Recovery): readonly ReportTopic[] {
@@ -26,24 +26,25 @@ export function recoveryTopics(report: RunReport, recovery: Recovery): readonly 
   ];
 }
 
-/** Empty for the report of another run. The short form has the former disks only if one was damaged. */
+/** Empty for the report of another run. The short form has only losses and dangers: the summary says what clients need. */
 export function recoverySections(report: RunReport, extent: 'short' | 'full' = 'full'): readonly Section[] {
   const { recovery } = report;
   if (recovery === undefined) return [];
   const choice = choiceIn(report);
   const mesosLogs = report.tasks.findLast(({ outputs }) => outputs.mesosLogs !== undefined)?.outputs
     .mesosLogs;
+  const isFull = extent === 'full';
   const hasReplaced = report.tasks.some(({ kind }) => kind === 'replace-data');
   return [
     ...(hasReplaced ? section('What must never start again', list(neverStartSentences(recovery))) : []),
-    ...(hasReplaced ? section('What clients see', list(clientSentences(report, recovery))) : []),
-    ...(hasReplaced ? cutSections(recovery) : []),
-    ...(hasReplaced ? recoveredMastersSection({ mesosLogs }) : []),
-    ...(choice === undefined || (extent === 'short' && damageSentences(choice).length === 0)
+    ...(hasReplaced ? recoveredMastersSection({ mesosLogs }, extent) : []),
+    ...(hasReplaced && isFull ? section('What clients see', list(clientReasonSentences(recovery))) : []),
+    ...(hasReplaced && isFull ? cutSections(recovery) : []),
+    ...(choice === undefined
       ? []
       : section(
           'Disks before the recovery',
-          diskTable(choice.disks, choice.source),
+          ...(isFull ? [diskTable(choice.disks, choice.source)] : []),
           list(damageSentences(choice)),
         )),
   ];
@@ -64,7 +65,7 @@ function changeAnswer({ status, tasks, tookMs, resumes, to }: RunReport): TopicA
     resumes === 0 ? [] : [said('course', `The run was resumed ${countWords(resumes, 'time')}.`)];
   if (status === 'finished')
     return {
-      kind: 'result',
+      kind: 'as-planned',
       text: `${countWords(to.length, 'member')} recovered`,
       statements: [said('course', `It took ${duration(tookMs)}.`), ...resumed],
     };
@@ -123,13 +124,18 @@ function dataAnswer(report: ReportBody, recovery: Recovery): TopicAnswer {
     kind: 'accepted-loss',
     text: `${isDisputed(report) ? 'In doubt, but copied' : 'Kept'} up to transaction ${transactionWords(source.last)}`,
     statements: compact([
-      said('accepted-loss', `The data are those of ${recoverySourceWords(source)}.`),
+      // The title names the source of the plan.
+      said(
+        recoverySourceWords(source) === recoverySourceWords(recovery.source) ? 'as-planned' : 'warning',
+        `The data are those of ${recoverySourceWords(source)}.`,
+      ),
       said(
         'accepted-loss',
         source.cut === undefined
-          ? 'Any later write is lost, and their number is unknown.'
-          : `That gave up ${givenUpCountWords(source.cut)}.`,
+          ? 'Any later write is lost. It is not known how many there were.'
+          : `The recovery gave up ${givenUpCountWords(source.cut)}.`,
       ),
+      source.cut !== undefined && said('caveat', countCaveat),
       ended !== undefined &&
         said(
           'accepted-loss',
@@ -137,7 +143,7 @@ function dataAnswer(report: ReportBody, recovery: Recovery): TopicAnswer {
         ),
       lost > 0 && said('lost-writes', `Of the writes since the start of the servers, ${lost} are missing.`),
       integrityStatement(source),
-      comparisonStatement(report),
+      ...comparisonStatements(report),
       ...kept,
     ]),
     tone: lost === 0 && !isDisputed(report) ? 'warn' : 'bad',
@@ -155,16 +161,21 @@ function isDisputed({ tasks, failure }: ReportBody): boolean {
 /** What was verified before the start of the servers. */
 function integrityStatement({ integrity }: Recovery['source']): ReportStatement {
   return {
-    whole: said('data-kept', 'The source was read to its end, and is intact.'),
+    whole: said('method', 'The source was read to its end, and is intact.'),
     damaged: said('accepted-loss', 'The source is not intact, and you have accepted that.'),
     unread: said('not-observed', 'Only the last record of the source was read.'),
   }[integrity?.kind ?? 'unread'];
 }
 
-function comparisonStatement(report: ReportBody): ReportStatement {
-  if (isDisputed(report)) return said('warning', 'After the start, the comparison of the data has failed.');
+function comparisonStatements(report: ReportBody): readonly ReportStatement[] {
+  if (isDisputed(report)) return [said('warning', 'After the start, the comparison of the data has failed.')];
   const comparison = report.tasks.findLast(({ kind }) => kind === 'compare-data')?.outputs.dataComparison;
-  return comparison === undefined
-    ? said('not-observed', 'The served tree was not compared with the source.')
-    : said('data-kept', `After the start, ${comparisonWords(comparison).join(', and ')}.`);
+  const notCompared = said('not-observed', 'The served tree was not compared with the source.');
+  if (comparison === undefined) return [notCompared];
+  const { withSource, betweenServers } = comparison;
+  const isUsual = withSource.kind !== 'differs' && betweenServers !== 'nothing';
+  return [
+    ...(isUsual && withSource.kind === 'not-compared' ? [notCompared] : []),
+    said(isUsual ? 'method' : 'warning', `After the start, ${comparisonWords(comparison).join(', and ')}.`),
+  ];
 }

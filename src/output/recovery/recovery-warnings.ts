@@ -60,13 +60,48 @@ function givenUpWords(kept: string, newest: string | null): string {
     : '';
 }
 
+const olderValues =
+  'A znode can have an older value than a client has read, and sequence numbers can be given out again.';
+
 /** What clients will see, one or two sentences each. */
-export function clientSentences({ from, to }: Members, recovery: Recovery): readonly string[] {
-  const addresses = clientWords(missingFrom(from, to), missingFrom(to, from));
+export function clientSentences(members: Members, recovery: Recovery): readonly string[] {
   return [
     sessionWords(recovery),
-    'A znode can have an older value than a client has read, and sequence numbers can be given out again. Restart clients that cache data, hold locks or elect leaders.',
-    ...(goesBack(recovery) ? stepBackSentences(recovery) : []),
+    `${olderValues} Restart clients that cache data, hold locks or elect leaders.`,
+    ...(goesBack(recovery)
+      ? [
+          'Applications act on the old values, and undoing this recovery does not undo that. If you can, stop them first, and check their settings before they start.',
+        ]
+      : []),
+    ...particularSentences(members, recovery),
+  ];
+}
+
+/** What the clients need after the run, when it is too late to stop them first or to end their sessions. */
+export function clientDutySentences(members: Members, recovery: Recovery): readonly string[] {
+  return [
+    ...(recovery.sessions?.kind === 'end'
+      ? []
+      : ['Until the clients have restarted, two can hold one lock.']),
+    ...particularSentences(members, recovery),
+  ];
+}
+
+/** Why the clients need a restart. */
+export function clientReasonSentences(recovery: Recovery): readonly string[] {
+  return [
+    recovery.sessions?.kind === 'end'
+      ? 'A client learns only when it connects again that its session has ended.'
+      : keptSessions,
+    olderValues,
+  ];
+}
+
+/** What follows from the applications and the members of this recovery. */
+function particularSentences({ from, to }: Members, recovery: Recovery): readonly string[] {
+  const addresses = clientWords(missingFrom(from, to), missingFrom(to, from));
+  return [
+    ...(goesBack(recovery) ? applicationSentences(recovery) : []),
     ...(to.length === 1 && recovery.sessions?.kind !== 'end'
       ? [
           'A single server can run standalone, and then has no new epoch: it refuses a client that has seen a later transaction, until that client restarts.',
@@ -89,22 +124,23 @@ export function stopFirstSentences(recovery: Recovery): readonly string[] {
   ];
 }
 
-function stepBackSentences({ applications }: Recovery): readonly string[] {
-  return [
-    'Applications act on the old values, and undoing this recovery does not undo that. If you can, stop them first, and check their settings before they start.',
-    ...(applications?.flatMap((one) => applicationAdvice(one, 'recover').after) ?? [
-      'Some applications need further steps before and after a recovery: see `succession help applications`.',
-    ]),
-  ];
+function applicationSentences({ applications }: Recovery): readonly string[] {
+  return (
+    applications?.flatMap((one) => applicationAdvice(one, 'recover').after) ?? [
+      'Some applications need further steps: see `succession help applications`.',
+    ]
+  );
 }
+
+const keptSessions =
+  'The sessions in the data live on, with their ephemeral znodes. Later ones have expired.';
 
 function sessionWords(recovery: Recovery): string {
   if (recovery.sessions?.kind === 'end')
     return 'All sessions end before any server starts, and their ephemeral znodes and locks are deleted. A client learns of that only when it connects again.';
-  const kept = 'The sessions in the data live on, with their ephemeral znodes. Later ones have expired.';
   return givesUpWrites(recovery)
-    ? `${kept} Nothing tells a running client that the tree has gone back, so two can hold one lock. Stop all clients before the recovery.`
-    : `${kept} If writes are lost, two clients can hold one lock: --sessions end prevents that, and costs each client its session.`;
+    ? `${keptSessions} Nothing tells a running client that the tree has gone back, so two can hold one lock. Stop all clients before the recovery.`
+    : `${keptSessions} If writes are lost, two clients can hold one lock: --sessions end prevents that, and costs each client its session.`;
 }
 
 /** The servers that must never start again. Empty if there are none. */

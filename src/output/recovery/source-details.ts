@@ -46,10 +46,14 @@ export function originBlocks(
   ];
 }
 
-/** `at least 12 later transactions, among them 9 writes of clients`, and what that leaves out. Logs can also have gaps. */
+/** `at least 12 later transactions, among them 9 writes of clients`. Logs can also have gaps. */
 export function givenUpCountWords({ givenUpTransactions, givenUpWrites }: Cut): string {
-  return `at least ${countWords(givenUpTransactions, 'later transaction')}, among them ${countWords(givenUpWrites, 'write')} of clients. That count is from the time of the plan: writes between the plan and the stop of the servers come on top`;
+  return `at least ${countWords(givenUpTransactions, 'later transaction')}, among them ${countWords(givenUpWrites, 'write')} of clients`;
 }
+
+/** What {@link givenUpCountWords} leaves out. */
+export const countCaveat =
+  'The count of the given-up transactions is from the time of the plan: writes between the plan and the stop of the servers come on top.';
 
 /** Empty if the recovery keeps all transactions of its source. `now`: as for {@link pastMomentWords}. */
 export function cutSections({ source: { cut, last } }: Recovery, now?: number): readonly Section[] {
@@ -65,7 +69,7 @@ export function cutSections({ source: { cut, last } }: Recovery, now?: number): 
   return section(
     'Transactions around the cut',
     paragraph(
-      `The whole tree goes back to before ${pastMomentWords(cut.moment, now)}. That gives up ${givenUpCountWords(cut)}. The table has the two neighbours of the cut, and the nearest writes.`,
+      `The whole tree goes back to before ${pastMomentWords(cut.moment, now)}. That gives up ${givenUpCountWords(cut)}. ${countCaveat} The table has the two neighbours of the cut, and the nearest writes.`,
     ),
     table(['', 'zxid', "leader's time (UTC)", 'kind', 'path'], rows),
   );

@@ -39,7 +39,10 @@ function runBackupSection(report: RunReport, withUsual: boolean, extent: Extent)
       ? [[`succession-backup/${report.run}`, backups] as const]
       : byFolder),
   ].map(([path, some]) => `${path} on ${formatList(some.map(({ host }) => machineOf(report, host)))}`);
-  if (recovery !== undefined) return keptByRecoverySection(report, backups, places);
+  if (recovery !== undefined)
+    return extent === 'full' || withUsual || report.status !== 'finished'
+      ? keptByRecoverySection(report, backups, places)
+      : [];
   const stays = report.stages.some(({ upgrade }) => upgrade !== undefined && endsWayBack(upgrade));
   const isLeftBehind = backups.some(({ host }) => machineOf(report, host) !== host);
   if (!stays && !isLeftBehind && !withUsual) return [];

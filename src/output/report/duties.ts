@@ -10,6 +10,7 @@ import { hasPods } from '../../planner/work/stage-work.js';
 import { settingsIn } from '../../servers/member/zoo-cfg/properties.js';
 import { formerMachineSentences, hostKeySentences } from '../plan/move-wording.js';
 import { clientWords } from '../plan/wording.js';
+import { clientDutySentences } from '../recovery/recovery-warnings.js';
 import type { Fact } from '../text/document.js';
 import { bootSentences } from './boot-words.js';
 import { sessionDoubt } from './client-facts.js';
@@ -31,7 +32,7 @@ function possibleDuties(report: RunReport): readonly (Duty | null)[] {
   if (restore !== undefined) {
     const advice = (restore.applications ?? []).flatMap((one) => applicationAdvice(one, 'restore').after);
     const lines =
-      advice.length > 0 ? advice : ['It can need a restart: see `succession help undo-a-deletion`.'];
+      advice.length > 0 ? advice : ['It may need a restart: see `succession help undo-a-deletion`.'];
     return [{ text: 'Check the application', lines }];
   }
   const repairs = [
@@ -44,8 +45,10 @@ function possibleDuties(report: RunReport): readonly (Duty | null)[] {
   ];
   if (purpose !== 'apply') return [...repairs, valuesNotInForce(report)];
   if (recovery !== undefined) {
-    const text = `${recovery.gone.length === 0 ? 'Check' : 'Keep the lost hosts off, and check'} the clients`;
-    return [...repairs, { text, lines: ['The sections below say why.'], tone: 'warn' }, boot(report)];
+    const text = 'Restart the clients that cache data, hold locks or elect leaders';
+    const clients: Duty = { text, lines: clientDutySentences(report, recovery), tone: 'warn' };
+    const lost = { text: `Keep ${formatList(recovery.gone)} off`, lines: [] };
+    return [...repairs, recovery.gone.length === 0 ? null : lost, clients, boot(report)];
   }
   return [
     ...repairs,
@@ -132,7 +135,7 @@ function missingMembers({ lost }: RunReport): Duty | null {
 
 function ignoredChecks({ tasks }: RunReport): Duty | null {
   const lines = tasks.flatMap(({ sentence, ignoredBy }) =>
-    ignoredBy === null ? [] : `${capital(sentence)} (ignored by ${ignoredBy}).`,
+    ignoredBy === null ? [] : `This task failed, and was ignored by ${ignoredBy}: ${sentence}.`,
   );
   return lines.length === 0
     ? null
@@ -214,7 +217,7 @@ function newMembers(report: RunReport): Duty | null {
   return lines.length === 0 || undoes !== undefined ? null : { text: 'Keep the new server list', lines };
 }
 
-const serverListSentence = 'If a tool writes zoo.cfg, give it the server list in --details.';
+const serverListSentence = 'If a tool writes zoo.cfg, give it the new server list.';
 
 /** In this order, because a chart can write its usual list in another form. `RollingUpdate` would then restart all pods. */
 const chartSentences = [

@@ -38,7 +38,8 @@ export function restoreDocument(
     applications = [],
   } = restore;
   const deeds = compact([
-    `creates ${countWords(creates, 'znode')}`,
+    (creates > 0 || overwrites.length + overwrittenAcls.length === 0) &&
+      `creates ${countWords(creates, 'znode')}`,
     overwrites.length > 0 && `overwrites ${countWords(overwrites.length, 'value')}`,
     overwrittenAcls.length > 0 && `sets ${countWords(overwrittenAcls.length, 'access list')}`,
   ]);

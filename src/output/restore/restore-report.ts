@@ -55,9 +55,14 @@ function changeAnswer(report: RunReport, restore: Restore): TopicAnswer {
       tone: 'warn',
     };
   const acls = restored.overwrittenAcls ?? 0;
+  const deeds = compact([
+    restore.creates > 0 && `${restored.created} of ${countWords(restore.creates, 'missing znode')} created`,
+    restored.overwritten > 0 && `${countWords(restored.overwritten, 'value')} overwritten`,
+    acls > 0 && `${countWords(acls, 'access list')} set`,
+  ]);
   return {
     kind: 'result',
-    text: `${restored.created} of ${countWords(restore.creates, 'missing znode')} created, ${restored.overwritten} overwritten${acls === 0 ? '' : `, ${countWords(acls, 'access list')} set`}`,
+    text: deeds.join(', ') || 'No znode created or overwritten',
     statements: compact([
       said('result', `They come from ${restoreSourceWords(restore)}.`),
       said('course', `It took ${duration(tookMs)}.`),
@@ -88,9 +93,8 @@ function serviceAnswer(report: RunReport): TopicAnswer {
   const { served, unseen, waitedMs, withUncheckedSnapshot: unchecked } = members;
   return {
     kind: 'service-at-stop',
-    text: `${formatList(served)} served while the run wrote`,
+    text: `${formatList(served)} served while the run wrote${resumes > 0 ? ', since its last resume' : ''}`,
     statements: compact([
-      resumes > 0 && said('not-observed', 'That is since the last resume.'),
       unseen.length > 0 && said('warning', `${formatList(unseen)} did not serve us when the writes began.`),
       waitedMs >= 1000 &&
         said('course', `The run has waited ${duration(waitedMs)} for members that were behind.`),
@@ -135,11 +139,11 @@ function leftoverSection({ status, run }: RunReport, { temporaryAcls }: Restore)
   const ofAcls =
     temporaryAcls === 0
       ? ''
-      : `, and the access lists of up to ${countWords(temporaryAcls, 'znode')} have its login`;
+      : `, and the access lists of up to ${countWords(temporaryAcls, 'znode')} have the run’s login`;
   return section(
     'Left by the unfinished run',
     paragraph(
-      `Its folder has the values of the znodes${ofAcls}. ${temporaryAcls === 0 ? '' : 'Without that login, no further restore can finish the subtree. '}If you will not resume it, remove that:`,
+      `The folder of the run has the values of the znodes${ofAcls}. ${temporaryAcls === 0 ? '' : 'Without that login, no further restore can finish the subtree. '}If you will not resume it, remove that:`,
     ),
     verbatim([spell({ kind: 'abandon', run })]),
   );

@@ -27,7 +27,7 @@ export function agentsDocument(report: AgentsReport, command: string): Document 
   return {
     title: `Agents of ${cluster}`,
     blocks: [
-      paragraph(`${done}: healthy, and with the masters ${masters.join(', ')}.`),
+      paragraph(`${done}. Done means healthy, and with the masters ${masters.join(', ')}.`),
       ...notes.map((note) => paragraph(`Note: ${note}.`)),
     ],
     sections:

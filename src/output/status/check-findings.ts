@@ -103,11 +103,10 @@ function isMinor({ code, effect }: MemberFinding): boolean {
   return effect === 'advice' || (effect === 'unchecked' && code !== 'not-read');
 }
 
-/** The remedy is not wrapped, because people copy commands from it. */
 function blocksOf([first, ...others]: readonly MemberFinding[]): readonly Block[] {
   if (first === undefined) return [];
   const { code, host, seen, remedy, commands, log } = first;
-  const next = commands?.map(({ purpose, command }) => `${purpose}: ${command}`) ?? [remedy];
+  const next = commands?.map(({ purpose, command }) => ({ text: purpose, command })) ?? [{ text: remedy }];
   const further = [...new Set(others.flatMap((other) => other.host ?? []))].filter((other) => other !== host);
   const same = others.filter((other) => other.host === host).length;
   const also = [
@@ -116,7 +115,8 @@ function blocksOf([first, ...others]: readonly MemberFinding[]): readonly Block[
   ].join('');
   return [
     list([[findingLabel(first), ` (${code}): ${host === null ? '' : `${host}: `}${seen}.${also}`]]),
-    verbatim([...log.map((line) => `  log: ${line}`), ...next.map((line) => `  next: ${line}`)]),
+    ...(log.length === 0 ? [] : [verbatim(log.map((line) => `  log: ${line}`))]),
+    ...next.map((one): Block => ({ kind: 'remedy', ...one })),
   ];
 }
 

@@ -102,7 +102,7 @@ export function nextCommands(
     held.length === 0
       ? ''
       : `, and release ${held.join(' and ')} with ${held.length === 1 ? 'its' : 'their'} data`;
-  const isOnlyWay = commands.length === 0;
+  const isOnlyWay = commands.length === 0 || commands[0]?.command === spell({ kind: 'resume', run });
   const back = isOnlyWay || isPlanned === true ? 'roll back' : 'or correct the cause, and then roll back';
   const plain = [
     // Without the option that ends a planned wait, the run would only wait again.

@@ -85,7 +85,7 @@ test.each([
     expect(items.filter((one) => one.includes('lose writes'))).toEqual(
       line ? [expect.stringMatching(line)] : [],
     );
-    expect(lines.filter((one) => one.length > 80 && !one.startsWith('  next: '))).toEqual([]);
+    expect(lines.filter((one) => one.length > 80)).toEqual([]);
     expect(judgeStatus(status)).toEqual({ verdict: 'healthy', reasons: [] });
   },
 );

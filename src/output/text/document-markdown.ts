@@ -1,7 +1,15 @@
 // A document in Markdown, for a ticket or a change request.
 
 import { joinLines, visible } from '../../model/visible.js';
-import { type Block, type Document, type Inline, type Section, span } from './document.js';
+import {
+  type Block,
+  type Document,
+  type Inline,
+  remedyLine,
+  type Section,
+  span,
+  verbatim,
+} from './document.js';
 import { cellMarkdown, fenceFor, headingMarkdown, lineMarkdown } from './markdown-line.js';
 
 /** The document, ending in a line break. */
@@ -36,6 +44,8 @@ function blockMarkdown(block: Block): string {
       const fence = fenceFor(text, 3);
       return `${fence}\n${text}\n${fence}`;
     }
+    case 'remedy':
+      return blockMarkdown(verbatim([remedyLine(block)]));
     case 'details':
       return [lineMarkdown(span('strong', block.title)), ...block.blocks.map(blockMarkdown)].join('\n\n');
     case 'facts':

@@ -9,6 +9,7 @@ import {
   isNumeric,
   type Item,
   plainText,
+  remedyLine,
   type Section,
   spansOf,
   type TableBlock,
@@ -98,6 +99,13 @@ function blockLines(block: Block, indent: string, palette: Palette, columns: num
       });
     case 'code':
       return block.lines.map((line) => `${indent}${block.isIndented === true ? '    ' : ''}${line}`);
+    case 'remedy': {
+      const [first, rest] = [`${indent}  `, `${indent}    `];
+      const whole = wrapped(remedyLine(block), rest, first, columns);
+      return block.command === undefined || whole.length === 1
+        ? whole
+        : [...wrapped(`next: ${block.text}:`, rest, first, columns), `${rest}${block.command}`];
+    }
     case 'details':
       return blocksLines(block.blocks, `${indent}  `, palette, columns);
     case 'facts':

@@ -46,6 +46,8 @@ export type Block =
   | { readonly kind: 'list' | 'numbered'; readonly items: readonly Item[] }
   /** `isIndented`: on a terminal, the lines stand out from the sentences between them. */
   | { readonly kind: 'code'; readonly lines: readonly string[]; readonly isIndented?: true }
+  /** What to do about the finding above it. On a terminal the words wrap, and commands do not. */
+  | { readonly kind: 'remedy'; readonly text: string; readonly command?: string }
   | { readonly kind: 'details'; readonly title: string; readonly blocks: readonly Block[] }
   | TableBlock;
 
@@ -91,6 +93,11 @@ export function verbatim(lines: readonly string[]): Block {
   return { kind: 'code', lines };
 }
 
+/** A remedy on one line. */
+export function remedyLine({ text, command }: Extract<Block, { kind: 'remedy' }>): string {
+  return `next: ${text}${command === undefined ? '' : `: ${command}`}`;
+}
+
 /** Rows under their head. By default only the last column holds sentences. */
 export function table(
   head: readonly string[],
@@ -123,7 +130,7 @@ function isFilled(block: Block): boolean {
   if (block.kind === 'facts') return block.facts.length > 0;
   if (block.kind === 'table') return block.rows.length > 0;
   if (block.kind === 'details') return block.blocks.some(isFilled);
-  return block.kind === 'paragraph' || block.kind === 'code' || block.items.length > 0;
+  return !('items' in block) || block.items.length > 0;
 }
 
 /** The parts of a line. */

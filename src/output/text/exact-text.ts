@@ -36,6 +36,7 @@ export function withValuesAsCode(document: Document, values: readonly string[]):
         return { ...block, blocks: block.blocks.map(markBlock) };
       case 'facts':
       case 'code':
+      case 'remedy':
         return block;
     }
   };

@@ -18,6 +18,21 @@ test.each([
   expect(textWidth(text)).toBe(columns);
 });
 
+test.each([
+  'sudo chown -R zk /data /log && sudo chmod -R u+rwX /data /log',
+  'kubectl --context=a.b --namespace=zk logs zk-0 -c zookeeper',
+  `printf %s '{"a": 1, "b": 2}' | kubectl --context=a replace --force --filename=-`,
+  '`journalctl -u zookeeper`',
+])('%s stays on one line, and the prose around it does not', (command) => {
+  expect(wrapped(`if that fails, run ${command}, and check the disk`, '', '', 14)).toEqual([
+    'if that fails,',
+    'run',
+    `${command},`,
+    'and check the',
+    'disk',
+  ]);
+});
+
 test('a command stays on one line, so that it can be copied', () => {
   expect(wrapped('Start it: succession apply --restart zk1. Or not', '', '', 20)).toEqual([
     'Start it:',

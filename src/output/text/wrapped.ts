@@ -25,8 +25,12 @@ export function textWidth(text: string): number {
 /** A space where a line can break. The spaces of a duration such as `2 min 00 s` are none. */
 const breakable = /\s(?<=\S\s)(?!(?<=\d\s)(?:ms|s|min|h)\b)(?!(?<=\d (?:min|h)\s)\d)/g;
 
-/** A command of Succession, or one of these programs between backticks. */
-const anyCommand = new RegExp(`${commandInText.source}|\`(?:ssh|ssh-keygen|ip) [^\`]*\``, 'g');
+/** A command that a remedy has without backticks, up to the end of its clause. */
+const bareCommand =
+  /\b(?:kubectl -|printf |sudo (?:chown|kill|systemctl) |chown |systemctl daemon-reload)(?:'[^']*'|[^,.]|[,.](?! ))*|commands: \{.*\}/;
+
+/** A command of Succession or of another program. */
+const anyCommand = new RegExp(`\`[^\`]*\`|${commandInText.source}|${bareCommand.source}`, 'g');
 
 /**
  * Breaks a line at its spaces, but not inside a duration, or a command that people copy. `first` starts the first line, `rest` the others. White space

@@ -134,7 +134,7 @@ function znodeBlocks({ znode: { kind, ttlMs, stat, acl } }: TreeSummary): readon
   }[kind];
   const entries = acl.map(({ scheme, id, permissions }) => `${scheme}:${id}:${permissions}`);
   const lines = {
-    Znode: `${capital(life)}, with a value of ${counted(stat.dataLength, 'byte')}`,
+    Znode: `${capital(life)}, with a value of ${counted(stat.dataLength, 'byte')}${stat.dataLength === 0 ? '' : ', which --value prints'}`,
     Created: whenWords(stat.czxid, stat.ctime),
     Value: `Version ${stat.version}${stat.mzxid === stat.czxid ? '' : `, set ${whenWords(stat.mzxid, stat.mtime)}`}`,
     Children: `${digits(stat.numChildren)}; version ${stat.cversion}${stat.pzxid === stat.czxid ? '' : `, changed by transaction ${stat.pzxid}`}`,

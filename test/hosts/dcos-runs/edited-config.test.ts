@@ -61,7 +61,7 @@ describe.skipIf(whyNoHosts() !== null)('config.yaml has the new master already',
     expect((await lab.cli('plan', '--configuration', copy)).err).toContain(change.join(' '));
     const plan = await lab.cli('plan', ...change, '--configuration', copy);
     expect(plan.status, plan.err).toBe(0);
-    expect(plan.out).toContain('Agents: 1 restarts.');
+    expect(plan.out).toContain('Agents: one restarts.');
     const [, printed = ''] = /succession (backup FILE.*)/.exec(plan.out) ?? [];
     const backup = await lab.cli(...printed.replace('FILE', join(lab.home, 'saved.tar.gz')).split(' '));
     expect(backup.status, backup.err).toBe(0);

@@ -103,13 +103,13 @@ describe.skipIf(lacking !== null)(
         expectStatus(await zk.run('status'), 0);
         await zk.expectAsInstalled();
 
-        const [, run = ''] = /--from-backup (\S+)/.exec(printed) ?? [];
+        const [, run = ''] = /The way back.* show (\S+) --details/.exec(printed) ?? [];
         expectStatus(await zk.run('recover', '--from-backup', run, '--from-disk', 'zk-2', ...zk.confirm), 0);
         expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
         expect(await claims()).toBe(claimsBefore);
         await zk.expectAsInstalled();
 
-        const [removal = ''] = /backups delete .*/.exec((await zk.run('show', run)).out) ?? [];
+        const [removal = ''] = /backups delete .*/.exec((await zk.run('show', run, '--details')).out) ?? [];
         const kept = () => zk.inPod('zk-1', 'ls /data/zookeeper/succession-backup');
         expect(await kept()).toContain(run);
         expectStatus(await zk.run(...removal.split(' '), ...zk.confirm), 0);

@@ -56,7 +56,7 @@ test('a soak from a plan file is paused, resumed and ended, and status shows the
 
   applying.child.kill('SIGINT');
   const { err } = await applying.end;
-  expect(err).toContain('paused by the operator in the soak');
+  expect(err).toContain('at the request of the operator, in the soak');
   expect(err).not.toContain('lists other tasks');
   expect(err.slice(err.indexOf('soak until'))).not.toContain('all checks pass');
   await expectNewMembers(lab.home);

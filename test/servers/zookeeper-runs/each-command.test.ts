@@ -115,7 +115,7 @@ async function runWithBackup(desk: Desk): Promise<void> {
 }
 
 async function keptDisks(desk: Desk): Promise<void> {
-  const report = await desk.ask('recover', '--from-disk', 'zk3', '--confirm', 'test');
+  const report = await desk.ask('recover', '--from-disk', 'zk3', '--confirm', 'test', '--details');
   const refusal = await desk.ask('backups', 'delete', 'unknown');
   expect((await desk.type(refusal, 'backups')).out).toContain(await desk.newestRun());
   await desk.type(report, 'backups delete', '--yes');

@@ -116,7 +116,7 @@ test('an intact disk wins against one with a hole, a damaged source needs a cons
   });
   for (const member of members) expect((await lab.observe(member)).digestMismatches, member).toBe(0);
   const kept = join(lab.dataOf('zk1'), 'succession-backup', first.run);
-  expect((await run(lab.home, 'show', first.run)).out).toContain(`backups delete ${first.run}`);
+  expect((await run(lab.home, 'show', first.run, '--details')).out).toContain(`backups delete ${first.run}`);
   expect(existsSync(kept)).toBe(true);
 
   const back = ['--from-backup', first.run, '--from-disk', 'zk1'];

@@ -62,7 +62,7 @@ async function awaitChecks(
   { signal, say }: ActionContext,
 ): Promise<Outcome> {
   const { checkTool } = clusterVersion(cluster);
-  const remedy = 'correct what the health checks name, roll back, or resume with --ignore checks';
+  const remedy = 'correct what the health checks name';
   const clock = { signal, elapsedMs: () => performance.now(), sleep: pause, progress: () => undefined };
   let lastWarnings: readonly string[] = [];
   const outcome = await waitUntilReady(clock, checksLimitMs, async () => {
@@ -71,7 +71,8 @@ async function awaitChecks(
     if (faults.length > 0) say?.(`${address}: waits for the health checks: ${faults.join('; ')}`);
     return { kind: 'checked', missing: faults, remedy };
   });
-  if (outcome.kind !== 'done') return outcome;
+  const option = { flag: '--ignore', value: 'checks', purpose: 'or continue in spite of these checks' };
+  if (outcome.kind !== 'done') return { ...outcome, option };
   const verdict = lastWarnings.length === 0 ? 'passes' : 'reports nothing that stops the run';
   return { kind: 'done', evidence: [`${checkCommands[checkTool]} ${verdict}`, ...lastWarnings] };
 }

@@ -8,7 +8,7 @@ import {
   type Remedy,
   unchecked,
 } from '../../../engine/contract/member-checks.js';
-import { offer } from '../../../engine/contract/next-command.js';
+import { offer, rebuildOf, spell } from '../../../engine/contract/next-command.js';
 import {
   notApplicable,
   type CheckVerdict,
@@ -43,10 +43,11 @@ export type HistoryQueries = Omit<DiskAccess, 'ownerOf'>;
 
 /** What the operator can do about writes that the leader lacks. */
 function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: OtherData): Remedy {
+  const rebuild = `\`${spell(rebuildOf([host]))} --give-up-disk ${host}\``;
   if (!ports.canRecover && backup !== null)
     return `if the served data are right, move such backups one folder up, out of ${backupsFolder}. Otherwise read \`succession help lost-quorum-on-dcos\``;
   if (!ports.canRecover)
-    return `do not restart or wipe ${host}, and read \`succession help lost-quorum-on-dcos\`. If the served data are right, let \`apply\` go on with --give-up-disk ${host}`;
+    return `do not restart or wipe ${host}, and read \`succession help lost-quorum-on-dcos\`. If the served data are right, run ${rebuild}`;
   const commands =
     backup === null
       ? [
@@ -56,7 +57,7 @@ function chooseDataRemedy({ ports, leader }: Search, { host, backup, before }: O
           ),
           offer(
             { kind: 'recover-from-disk', host: leader },
-            `to keep those that are served now (a rebuild with --give-up-disk ${host} does so without an outage)`,
+            `to keep those that are served now, run ${rebuild}. Or, with an outage`,
           ),
         ]
       : [

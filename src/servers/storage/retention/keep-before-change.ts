@@ -2,7 +2,12 @@
 // need be, and journals where they are.
 
 import type { Action } from '../../../engine/contract/action.js';
-import type { DiskUse, KeptAfterLoss, RunDisks } from '../../../engine/contract/kept-disk.js';
+import {
+  type DiskUse,
+  giveUpOption,
+  type KeptAfterLoss,
+  type RunDisks,
+} from '../../../engine/contract/kept-disk.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { Outcome } from '../../../engine/contract/platform.js';
 import type { Address } from '../../../model/ensemble.js';
@@ -83,6 +88,7 @@ export async function keepDiskIfNeeded(
       await disks.record(decision.kept);
       return act('');
     case 'needs-consent':
+      return { ...failed(decision.reason, decision.remedy), option: giveUpOption(step.owner.address) };
     case 'refused':
       return failed(decision.reason, decision.remedy);
     case 'unread':

@@ -2,7 +2,7 @@
 
 import type { ExamRequest, PlannedSteps } from '../../../engine/contract/examination.js';
 import { hostProblem, hostHint, type HostProblem } from '../../../engine/contract/host-problem.js';
-import type { DiskUse } from '../../../engine/contract/kept-disk.js';
+import { type DiskUse, giveUpOption } from '../../../engine/contract/kept-disk.js';
 import { hasOtherHistory, type MemberFinding } from '../../../engine/contract/member-checks.js';
 import { spell, offer } from '../../../engine/contract/next-command.js';
 import { type Address, addressesIn } from '../../../model/ensemble.js';
@@ -82,13 +82,8 @@ function problemsOfDecision(
         { kind: 'recover-from-disk', host: address, before: decision.before },
         clusterFile,
       );
-      return [
-        hostProblem(
-          address,
-          decision.reason,
-          canRecover ? `${decision.remedy}. If its data are right: ${recovery}` : decision.remedy,
-        ),
-      ];
+      const remedy = canRecover ? `${decision.remedy}. If its data are right: ${recovery}` : decision.remedy;
+      return [{ ...hostProblem(address, decision.reason, remedy), option: giveUpOption(address) }];
     }
     case 'refused':
       return [hostProblem(address, decision.reason, decision.remedy)];

@@ -52,4 +52,4 @@ export function frameworksCure(leader: Address): string {
   return `start the schedulers of these frameworks with their former framework ids, and let them reach ports 2181 and 5050 of ${leader}. For Marathon, read \`journalctl -u dcos-marathon\` on the masters`;
 }
 
-export const goOnAnyway = 'To go on without this check, resume with --ignore clients';
+export const goOnAnyway = 'To go on without this check, type `succession resume --ignore clients`';
