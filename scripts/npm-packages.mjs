@@ -25,7 +25,6 @@ export const buildPackages = [
   'linkify-it',
   'markdown-it',
   'mdurl',
-  'minisearch',
   'ms',
   'preact',
   'punycode.js',

@@ -125,8 +125,25 @@ test.each([
   ['swapping a master node', 'replace-a-dcos-master'],
   ['rotating the SSL certs', 'renew-certificates'],
   ['add an alert', 'check-an-ensemble'],
+  // Two words count together, also with others between them.
+  ['add one more server', 'change-members'],
+  ['get a removed znode back', 'undo-a-deletion'],
+  ["a follower won't come up", 'recover-a-dead-member'],
+  ['is it backed up?', 'back-up-and-restore'],
+  ['3.6.3 to 3.8.4', 'upgrade'],
+  // The job counts, and not a label, an application, or a word that a heading has by chance.
+  ['Bug: old snapshots are not purged', 'checks no-autopurge'],
+  ['upgrade the ensemble of Kafka', 'upgrade'],
+  ['give the servers more RAM', 'rolling-restart raise-the-heap-or-change-a-java-option'],
+  // The log's message has no page of its own.
+  ['down, connection refused', 'something-is-broken'],
 ])('a search for %s has %s first', async (words, place) => {
   expect((await typed(`help ${words}`)).out.split('\n')[1]).toBe(`  succession help ${place}`);
+});
+
+test('a search lists no section below its own page', async () => {
+  const { out } = await typed('help rolling restart');
+  expect(out.match(/help rolling-restart.*/g)).toEqual(['help rolling-restart']);
 });
 
 test('each place with further search words is in the manual', () => {
