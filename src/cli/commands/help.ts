@@ -73,16 +73,19 @@ async function manualText(words: readonly string[], root: Command, window: Windo
     return pageText(sections, { ...window, targetOf: (href) => linkTarget(topics, topic, href) });
   const text = words.join(' ');
   // Any other text was pasted from a log, and can contain a secret.
-  const isTyped = /^[\p{L}\d ?',.#/_-]{0,80}$/u.test(text);
+  const isTyped = /^[\p{L}\d ?'.#/_-]{0,80}$/u.test(text);
   // The words of a log line with its time would match many pages by chance.
   const found = text.length > 1000 || /\d\d:\d\d:\d\d/.test(text) ? [] : search([name, ...heading]);
   const log = await explainPasted(text);
   const pages = log.causes
     .flatMap(({ commands }) => commands.map(({ command }) => command))
     .filter((command) => command.startsWith('succession help '));
+  const lacksPage = pages.length === 0 && log.causes.some(({ severity }) => severity !== 'harmless');
   if (log.causes.length > 0)
     return [
-      ...(isTyped && found.length > 0 ? [resultsText([...new Set([...pages, ...found])], 3)] : []),
+      ...((isTyped || lacksPage) && found.length > 0
+        ? [resultsText([...new Set([...pages, ...found])], 3)]
+        : []),
       documentText(logDocument(log), window.palette, window.columns),
     ].join('\n');
   if (found.length > 0)

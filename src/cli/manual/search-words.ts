@@ -5,7 +5,7 @@ const fillers = new Set(
   `a able about after again all also always an and another any apache are as at be because been before being best between but by can cause
   cluster correct correctly could did do doc does doing done due during each ensemble every for from get getting give go going got had has
   have help how i if in into is issue it its just keep let like make may me must my need of on or other our please possible problem proper
-  properly put question s should so some still such support take than that the their them then there these they this to use used using very
+  properly put question s should so some something still such support take than that the their them then there these they this to use used using very
   via want was way we were what when where whether why will with would you your zk zookeeper`.split(/\s+/),
 );
 
@@ -120,7 +120,7 @@ export function askedTerms(place: string): readonly string[] {
 /** Further words for the subject of a page, or of `page section`. Two words with a `+` count only together, in any order. */
 export const askedAs: Readonly<Record<string, string>> = {
   'something-is-broken': `troubleshooting debug diagnose unavailable unresponsive unstable flapping stuck hangs looking inconsistent
-    missing connection+refused not+serving not+responding stopped+responding not+working not+elect not+quorum no+quorum no+leader leader+election
+    missing connection+refused not+serving not+responding stopped+responding not+working not+elect not+quorum no+quorum no+leader two+leaders leader+election
     reelection not+sync out+sync different+data data+loss`,
   'recover-a-dead-member': `damaged damaged+disk rejoin resync wipe rebuild epoch CRC checksum EOFException not+start not+join not+sync not+load
     failed+member member+down disk+failure replace+failed`,
@@ -139,7 +139,7 @@ export const askedAs: Readonly<Record<string, string>> = {
   'change-members': `replace migrate expand shrink decommission datacenter region add+member remove+member change+member
     new+host move+new increase+member reduce+member number+member three+five`,
   'move-a-member': 'hostname DNS same+name same+address change+address',
-  'rolling-restart': 'graceful order maintenance patch kernel simultaneously',
+  'rolling-restart': 'graceful order host+maintenance maintenance+window patch kernel simultaneously',
   'rolling-restart change-a-setting':
     'zoo.cfg tickTime syncLimit initLimit maxClientCnxns maxSessionTimeout snapCount many+connections log+level',
   'rolling-restart move-the-data-to-another-disk':
@@ -171,6 +171,6 @@ export const askedAs: Readonly<Record<string, string>> = {
   'checks large-transaction': 'unreasonable+length len+error',
   'checks disk-full': 'no+space out+space disk+space',
   'checks no-autopurge': `purge purgeInterval snapRetainCount clean cleanup retention version-2 storage disk+usage disk+space much+disk
-    old+logs old+snapshots delete+logs delete+snapshots logs+fill logs+grow`,
+    log+maintenance old+logs old+snapshots delete+logs delete+snapshots logs+fill logs+grow`,
   'checks even-voters': 'odd even four+member',
 };
