@@ -51,7 +51,7 @@ const synonyms = `
 
 /** Several words, or several spellings, that are one word. */
 const spellings: readonly (readonly [RegExp, string])[] = [
-  [/\b3\.\d[\d.x]* ?(?:to|->) ?v?3\.\d/g, 'upgrade $&'],
+  [/\b3\.\d[\d.x]* ?(?:to|->) ?v?3\.\d[\d.x]*/g, 'upgrade'],
   [/dc\/os/g, 'dcos'],
   [/zoo\.cfg/g, 'zoocfg'],
   [/version-2/g, 'version2'],
@@ -137,21 +137,21 @@ export const askedAs: Readonly<Record<string, string>> = {
   'check-an-ensemble': `healthy healthcheck alert exporter Grafana Datadog Zabbix JMX ruok mntr srvr latency slow outstanding
     which+leader who+leader`,
   'change-members': `replace migrate expand shrink decommission datacenter region add+member remove+member change+member
-    new+host move+new increase+member reduce+member number+member three+five`,
+    new+host move+new increase+member reduce+member number+member five+member`,
   'move-a-member': 'hostname DNS same+name same+address change+address',
   'rolling-restart': 'graceful order host+maintenance maintenance+window patch kernel simultaneously',
   'rolling-restart change-a-setting':
-    'zoo.cfg tickTime syncLimit initLimit maxClientCnxns maxSessionTimeout snapCount many+connections log+level',
+    'zoo.cfg tickTime syncLimit initLimit maxClientCnxns maxSessionTimeout snapCount many+connections log+level change+setting',
   'rolling-restart move-the-data-to-another-disk':
     'directory dataDir dataLogDir location separate dedicated SSD',
-  'rolling-restart raise-the-heap-or-change-a-java-option': 'Java JVM JDK JVMFLAGS GC jute maxbuffer',
+  'rolling-restart raise-the-heap-or-change-a-java-option': 'Java JVM JDK JVMFLAGS GC jute maxbuffer more+heap',
   upgrade: 'upgrade update bump version release downgrade older+version newer+version',
   'grow-a-standalone-server': 'convert one+three replicated+mode high+availability highly+available',
   'keep-clients-connected':
     'disconnected reconnect resolve session+expired session+timeout connection+loss client+address',
   applications: 'broker replicated+table readonly SolrCloud collection bookie Pulsar',
   kubernetes:
-    'pod replicas chart Bitnami Strimzi Pravega operator PVC CrashLoopBackOff readiness liveness probe drain evict',
+    'pod replicas chart Bitnami Strimzi Pravega operator PVC CrashLoopBackOff readiness liveness probe drain evict pod+start pod+not',
   'kubernetes change-the-size': 'scale replicaCount',
   'use-docker-compose': 'container image Swarm',
   'secured-ensembles': 'secure security encrypt encryption password digest JAAS keytab NoAuth',

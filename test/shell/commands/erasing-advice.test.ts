@@ -34,7 +34,7 @@ const exceptions: readonly (readonly [string, string, string])[] = [
   ['lab.ts', 'Kill a server and delete its data', 'a lab has no real data'],
   ['program.ts', 'List or delete the backups', 'the command that compares a copy first'],
   ['backups.ts', "'Delete a ", 'the help of that command'],
-  ['search-words.ts', 'purge clean cleanup', 'words of a question, which are never printed'],
+  ['search-words.ts', 'clean cleanup retention', 'words of a question, which are never printed'],
   ['counterexample.ts', 'finds only empty replicas', 'no advice'],
   ['proof.md', 'Empty disks have a vote', 'no advice'],
   ['dcos-masters.md', 'begins a new, empty log', 'no advice'],

@@ -119,8 +119,11 @@ test.each([
 test.each([
   ['who deleted', 'look-into-the-data who-deleted-this-znode'],
   ['ClickHouse', 'applications'],
+  ['tutroial', 'tutorial'],
   ['move data directory', 'rolling-restart move-the-data-to-another-disk'],
   ['3 to 5', 'replace-a-dcos-master add-or-remove-masters'],
+  ['from 3 to 5 servers', 'change-members'],
+  ['pods are not starting', 'kubernetes'],
   ['swapping a ZooKeeper node', 'change-members'],
   ['swapping a master node', 'replace-a-dcos-master'],
   ['rotating the SSL certs', 'renew-certificates'],
@@ -155,7 +158,7 @@ test('each place with further search words is in the manual', () => {
 });
 
 test.each([
-  ['help tutroial', 'Did you mean tutorial?'],
+  ['help aplpy', 'Did you mean apply?'],
   ['help ???', '`succession help` lists'],
 ])('%s is refused', async (line, hint) => {
   const { status, out, err } = await typed(line);
