@@ -413,6 +413,6 @@ function adviceHints(findings: readonly MemberFinding[]): readonly HostProblem[]
   const advice = findings.filter(({ effect, code }) => effect === 'advice' && !aboutChanges.includes(code));
   const codes = [...new Set(advice.map(({ code }) => code))];
   if (codes.length === 0) return [];
-  const seen = `can run into trouble later (${formatList(codes)})`;
+  const seen = `has ${codes.length === 1 ? 'a weak point' : 'weak points'} (${formatList(codes)})`;
   return [ensembleHint('The ensemble', seen, '`succession status` has the details')];
 }

@@ -41,8 +41,11 @@ export async function waitQuietTime(run: Run, stage: Stage): Promise<WaitEnd> {
   const request: ApprovalRequest = {
     id,
     subject: { kind: 'quiet-time', stage: stage.number, step: step.id },
-    question: `continue now, before the quiet time after ${step.kind} ${step.host} ends?`,
-    about: ['the run watches every condition meanwhile', 'yes continues now, no pauses the run'],
+    question: 'end the quiet time now?',
+    about: [
+      `after the step “${step.kind} ${step.host}”, the run only watches the ensemble`,
+      'yes continues now, no pauses the run',
+    ],
     until,
   };
   await run.approvalChannel?.forget(id);

@@ -17,7 +17,7 @@ const onlyWriting: readonly TaskKind[] = [
 ];
 
 /** Tasks of these kinds often only look. The start of any other task is news. */
-const looking: readonly TaskKind[] = ['checks', 'server-list', 'authority'];
+const looking: readonly TaskKind[] = ['checks', 'server-list', 'authority', 'certificates', 'decommission'];
 
 function isRoutine(record: JournalRecord, { tasks }: RunState): boolean {
   if (record.kind === 'step-done') return (record.mesos?.leaderlessMs ?? 0) === 0;

@@ -64,7 +64,7 @@ export function handoverBlocks(plan: Plan, extent: 'short' | 'full' = 'full'): r
   if (handover === null || finding === undefined) return [];
   if (extent === 'short') {
     const waits = `Before stage ${handover.stage.number}, the run waits for you to update DNS or the clients`;
-    return [list([[span('warn', 'Warning'), `: ${waits}.`]])];
+    return [list([[span('warn', 'Warning'), `: No present member stays. ${waits}.`]])];
   }
   const action = handover.isFinal ? 'the run waits for you to update DNS, or to give' : 'give';
   return [

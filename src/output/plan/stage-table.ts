@@ -20,8 +20,6 @@ import { type Block, span, table } from '../text/document.js';
 /** One row for each stage. `full` has one for the members that stay. Stages after `maxRows` share one row. */
 export function stageTable(plan: Plan, extent: 'short' | 'full' = 'full', maxRows: number = Infinity): Block {
   const { stages } = plan;
-  if (extent === 'short' && stages.length <= maxRows && stages.every((stage) => isPlainExchange(plan, stage)))
-    return table(['stage', 'outgoing', 'new'], stages.map(exchangeRow));
   const shown = stages.length > maxRows ? stages.slice(0, maxRows - 1) : stages;
   const more = stages.slice(shown.length);
   const staying = extent === 'full' ? untouched(plan) : [];
@@ -34,20 +32,6 @@ export function stageTable(plan: Plan, extent: 'short' | 'full' = 'full', maxRow
       ...(staying.length > 0 ? [['-', span('dim', stay)]] : []),
     ],
   );
-}
-
-/** A new host takes the id of the outgoing one, and nothing else is to say. */
-function isPlainExchange(plan: Plan, stage: Stage): boolean {
-  const ids = (ensemble: Stage['from']): string => ensemble.map(({ id }) => id).join();
-  return (
-    stage.kind === 'replace' &&
-    ids(stage.from) === ids(stage.ensemble) &&
-    stageWords(plan, stage) === stageChange(stage)
-  );
-}
-
-function exchangeRow({ number, from, ensemble }: Stage): readonly string[] {
-  return [String(number), formatList(missingFrom(ensemble, from)), formatList(missingFrom(from, ensemble))];
 }
 
 /** In place of a table with one row. For restarts, the first line of the plan lacks only their order. */

@@ -87,12 +87,12 @@ function effectsOn(
 /** A stopped server had no process to compare with its files, so its heap is a fact and no confirmed change. */
 function stoppedWords(after: ProcessComparison | null): string {
   const heap = valueIn(after, 'heap');
-  return `it was stopped, so its files were not compared${heap === null ? '' : `. It now has a heap of ${heap}`}`;
+  return `the server was down before its start, so the run can’t tell what has changed${heap === null ? '' : `. It now has a heap of ${heap}`}`;
 }
 
 function doubtWords({ name, asked, source }: PendingChange): string {
   const wish = asked === null ? `no longer had ${titleOf(name)}` : `set ${titleOf(name)} to ${asked}`;
-  return `${source} ${wish}, but the server differs. Unless you corrected that before the resume, the change is not in force`;
+  return `${source} ${wish}, but the running server has another value`;
 }
 
 function changedNames(first: ProcessComparison | null, after: ProcessComparison | null): readonly string[] {
@@ -124,6 +124,8 @@ function namesWith({ values }: Effects, result: ValueReport['result']): string {
     .join('; ');
 }
 
+const hasDoubts = ({ notCompared }: Effects): boolean => notCompared.some(({ lacks }) => lacks !== undefined);
+
 export function effectTopics({ effects }: ReportBody): readonly ReportTopic[] {
   if (effects === undefined) return [];
   const [applied, missing, unread] = (['in-force', 'not-in-force', 'not-read'] as const).map((result) =>
@@ -133,12 +135,12 @@ export function effectTopics({ effects }: ReportBody): readonly ReportTopic[] {
     missing !== '' && said('warning', `The servers lack what their files ask for: ${missing}.`),
     unread !== '' && said('not-observed', `Not read: ${unread}.`),
     applied !== '' && said('result', `The running servers have new values of ${applied}.`),
-    effects.notCompared.length > 0 && said('not-observed', 'Not all could be compared: see below.'),
+    effects.notCompared.length > 0 &&
+      said('not-observed', 'The run could not compare each server with its files: see below.'),
   ]);
-  const topic = { label: 'Effect', kind: 'result', statements } as const;
+  const topic = { label: 'Values', kind: 'result', statements } as const;
   if (missing !== '') return [{ ...topic, text: 'Not in force', tone: 'warn' }];
-  if (effects.notCompared.some(({ lacks }) => lacks !== undefined))
-    return [{ ...topic, text: 'Not confirmed', tone: 'warn' }];
+  if (hasDoubts(effects)) return [{ ...topic, text: 'Not confirmed', tone: 'warn' }];
   return [{ ...topic, text: unread === '' && applied !== '' ? 'In force' : 'Not confirmed' }];
 }
 
@@ -169,9 +171,10 @@ export function effectsSection({ effects }: ReportBody): readonly Section[] {
   const notes = grouped(effects.notCompared, ({ seen }) => seen).map(([{ seen }, hosts]) =>
     hostText(capital(`on ${hosts}, ${seen}.`)),
   );
+  const doubt = 'Unless you corrected the files before the resume, such a change is not in force.';
   return section(
     'Values of the running servers',
     table(['what', 'members', 'before', 'after'], rows),
-    list(notes),
+    list([...notes, ...(hasDoubts(effects) ? [doubt] : [])]),
   );
 }

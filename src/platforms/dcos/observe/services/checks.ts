@@ -50,7 +50,11 @@ export function checksTask(
           masters.length === 0
             ? 'no master can be checked yet'
             : `${command} ${result} on ${masters.join(', ')}`;
-        return { kind: 'done', evidence: [summary, ...warnings] };
+        return {
+          kind: 'done',
+          evidence: [summary, ...warnings],
+          isRoutine: warnings.length === 0 && masters.length > 0,
+        };
       }
       if (blockedBy.length > 0) {
         const cause = `${command} does not pass, which is accepted until the run replaces ${blockedBy.join(', ')}`;

@@ -41,7 +41,7 @@ export function certificatesTask(hosts: DcosHosts, order: CertificatesOrder): Ta
     check: async ({ signal }) => {
       const { problems, notes } = await compareMasters({ ...hosts, signal }, order);
       if (problems.length > 0) return { kind: 'to-do', evidence: inLines(problems) };
-      return { kind: 'done', evidence: notes };
+      return { kind: 'done', evidence: notes, isRoutine: notes.length === 1 };
     },
     perform: (context) =>
       waitUntilReady(context, limitMs, async () => {

@@ -55,7 +55,11 @@ export function decommissionTask(hosts: DcosHosts, order: DecommissionOrder): Ta
       const missing = inLines(leftovers);
       return missing.length > 0
         ? { kind: 'to-do', evidence: missing }
-        : { kind: 'done', evidence: evidenceOf(hosts.cluster, order, leftovers) };
+        : {
+            kind: 'done',
+            evidence: evidenceOf(hosts.cluster, order, leftovers),
+            isRoutine: leftovers.notes.length === 0 && order.down.length === 0,
+          };
     },
     perform: async (context) => {
       const { signal, sleep } = context;

@@ -113,6 +113,7 @@ test('lists in the evidence what was checked', async () => {
   const order = { stage: 1, masters: cluster.masters, left: ['10.0.0.9'], fresh: [], down: [], late: [] };
   expect(await decommissionTask({ cluster, transport }, order).check(testTask().context)).toEqual({
     kind: 'done',
+    isRoutine: true,
     evidence: [
       expect.stringContaining('CockroachDB: all ranges'),
       expect.stringMatching(/^etcd: .*10\.0\.0\.1, 10\.0\.0\.2, 10\.0\.0\.3 /),
