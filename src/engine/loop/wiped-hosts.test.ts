@@ -8,6 +8,7 @@ import type { RunState } from '../journal/run-state.js';
 import { diskRulesOf } from '../run/run-disks.js';
 import { actionFor } from './action-for.js';
 import { reseedable } from './reseed.js';
+import { returningEmpty } from './returning-members.js';
 
 const list = (...ids: number[]) => ids.map((id) => ({ id, address: `zk${id}` }));
 
@@ -99,6 +100,22 @@ test('only a removed master that returns loses its replicas of Mesos', () => {
   expect(replicas).toMatchObject([{ replicas: 'keep' }, { replicas: 'keep' }, { replicas: 'empty' }]);
 });
 
+test.each([
+  ['before the install of its successor', ['stop'], {}, 'keep'],
+  ['after that install', ['stop', 'install'], {}, 'empty'],
+  ['into a larger ensemble', ['stop'], { ensemble: list(1, 2, 3, 4) }, 'empty'],
+])('the replicas of a master that a rollback brings back %s', (_, kinds, ofStage, replicas) => {
+  const stages = [
+    { number: 0, steps: [{ step: { kind: kinds.includes('install') ? 'stop' : 'install' } }] },
+    { number: 1, steps: kinds.map((kind) => ({ step: { kind } })) },
+  ];
+  const back = { ensemble: list(1, 2, 3), ...ofStage };
+  expect(actionOf('start', 'zk3', back, { undoes: 1, stages })).toMatchObject({ replicas });
+  expect(actionOf('start', 'zk3', back, { stages })).toMatchObject({ replicas: 'empty' });
+  const halfDone = { undoes: 1, stages, plan: { halfDone: {} } };
+  expect(returningEmpty(halfDone as unknown as RunState, inSecondStage(back)[0])).toEqual(['zk3']);
+});
+
 const taken = ['update zk1', 'update zk2', 'stop zk4', 'fence zk4'].map((words) => {
   const [kind, host] = words.split(' ');
   return { step: { kind, host } };
@@ -121,6 +138,16 @@ test.each<[string, string[], string | null, string | null, string?, boolean?]>([
   const ofRun = { stages: [{ number: 2, steps: taken }], ...(wiped && differs(wiped)) };
   const [stage, state, stageState] = inSecondStage({}, ofRun, { servers });
   expect(reseedable(state, stage, stageState, { about: differing, leader })).toBe(expected);
+});
+
+test.each([
+  ['a follower that no step restarts', {}, 'zk1'],
+  ['a follower that the restarts leave out', { restarts: ['zk2'] }, 'zk1'],
+  ['no follower that awaits its restart', { restarts: ['zk1'] }, null],
+])('after an election has left a hole in its log, a run wipes %s', (_, ofStage, expected) => {
+  const [stage, state, stageState] = inSecondStage(ofStage);
+  const differing = { about: ['zk1'], leader: 'zk2', hasOutlivedLeader: true } as const;
+  expect(reseedable(state, stage, stageState, differing)).toBe(expected);
 });
 
 test('a disk is compared with the members of the present stage, and those with other data are never freed', () => {

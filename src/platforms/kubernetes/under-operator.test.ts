@@ -90,6 +90,15 @@ test('a stop because of the operator offers no other recovery', async () => {
   expect(await otherRecoveries()).toEqual([]);
 });
 
+test('after a step that the operator has prevented, no other recovery is offered', async () => {
+  const { scene, restart, otherRecoveries } = ownedSet();
+  await restart('zk-1');
+  expect(await otherRecoveries()).toHaveLength(1);
+  scene.state = 'running';
+  await restart('zk-2');
+  expect(await otherRecoveries()).toEqual([]);
+});
+
 type Scene = ReturnType<typeof ownedSet>['scene'];
 
 test.each<[string, (scene: Scene) => unknown]>([

@@ -179,6 +179,42 @@ test('a znode with another access list is not equal, and the way back has only w
   });
 });
 
+test('if only the access list is overwritten, neither the run nor the way back touches the value', () => {
+  const { work, overwritten } = planOf([znode('/a', { acl: secret })], [znode('/a')], { overwrite: true });
+  const back = planOf(overwritten, [znode('/a', { acl: secret })], { overwrite: true });
+  expect([work, back.work]).toMatchObject([secret, openAcl].map((acl) => [{ acl, sets: 0, aclChange: {} }]));
+});
+
+test('the way back from an overwritten value and access list has both', () => {
+  const now = znode('/a', { value: Buffer.from('newer') });
+  expect(planOf([znode('/a', { acl: secret })], [now], { overwrite: true }).overwritten).toEqual([now]);
+});
+
+test('equal znodes get no write', () => {
+  const same = [znode('/a', { value: null, counter: 3 }), znode('/a/b', { version: 2 })];
+  expect(planOf(same, same, { overwrite: true })).toMatchObject({ work: [], facts: { equal: 2 } });
+});
+
+test('a znode that could not be read is named, and gets no write', () => {
+  const unread = new Map([['/a', { kind: 'unread' } as const]]);
+  const plan = planChanges([{ ...znode('/a'), role: 'wanted' }], unread, { overwrite: true, limit: 10 });
+  expect(plan).toMatchObject({ work: [], facts: { unread: ['/a'] } });
+});
+
+test.each([
+  ['keeps its counter, or a server would delete it', [], 0],
+  ['gets its counter together with a child', [znode('/a/b')], 9],
+])('an empty container %s', (_, children, counter) => {
+  const empty = znode('/a', { life: container });
+  const { treeAfter } = planOf([{ ...empty, counter: 9 }, ...children], [empty]);
+  expect(treeAfter().get('/a')?.counter).toBe(counter);
+});
+
+test('an ephemeral child does not count as created', () => {
+  const former = [znode('/a', { counter: 5 }), znode('/a/x', { life: { kind: 'ephemeral' } })];
+  expect(planOf(former, []).treeAfter().get('/a')?.counter).toBe(5);
+});
+
 test('a znode that was created anew gets its counter, also without children', () => {
   const { treeAfter, facts } = planOf([znode('/a', { counter: 50 })], [znode('/a', { counter: 2 })]);
   expect([treeAfter().get('/a')?.counter, facts.equal]).toEqual([50, 0]);

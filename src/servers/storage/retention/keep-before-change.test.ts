@@ -5,7 +5,7 @@ import { doubtful, early, lost } from '../../../../test/support/zookeeper/record
 import type { Action } from '../../../engine/contract/action.js';
 import { failed } from '../../../engine/contract/outcome.js';
 import type { DiskAccess } from '../disk-access.js';
-import { keepDiskIfNeeded } from './keep-before-change.js';
+import { keepAfterLoss, keepDiskIfNeeded } from './keep-before-change.js';
 
 const actionOf = (kind: Action['kind'], leftovers?: string) =>
   ({ kind, address: 'zk1', stamp: 'run/1', leftovers }) as Action;
@@ -108,4 +108,20 @@ test('files are kept only when no earlier script works on them', async () => {
 
 test('a reboot does not start a stopped member whose disk is not listed', async () => {
   expect(await guard(actionOf('reboot'), lost, { trouble: 'unlisted' })).toBe('unknown');
+});
+
+test.each<[string, string, Files, DiskScene]>([
+  ['a disk that the leader seems to contain', 'copy, kept', early, {}],
+  ['another history', 'copy, kept', lost, {}],
+  ['an empty disk', 'no-data', {}, {}],
+  ['a disk that is not listed', 'not-kept', lost, { trouble: 'unlisted' }],
+  ['a full disk', 'not-kept', lost, { freeKiB: 0 }],
+  ['a copy that fails', 'copy, not-kept', lost, { keeping: noRights }],
+])('the files of %s after a loss: %s', async (_, expected, files, scene) => {
+  const { access, events } = guardedDisk(files, scene);
+  const { kind } = await keepAfterLoss(access, 'zk1');
+  expect([...events, kind].join(', ')).toBe(expected);
+  expect(await keepAfterLoss({ ...access, ownerOf: () => undefined }, 'zk1')).toMatchObject({
+    kind: 'not-kept',
+  });
 });

@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fakeHostView } from '../../../../../../test/support/zookeeper/fake-host.js';
 import { contentOf, putFiles } from '../../../../../../test/support/zookeeper/folder-content.js';
@@ -37,6 +37,24 @@ test.each(['obsolete', 'outdated'])('a kept disk stays even if it is named as %s
   ).toBe(0);
   expect(readdirSync(backups)).toEqual(['disk-1', 'new']);
   expect(contentOf(backups, 'new/version-2')).toEqual(without(lost, 'currentEpoch', 'acceptedEpoch'));
+});
+
+test('the backup from before a point of no return stays even if it is named as outdated', () => {
+  const { backups, run } = member();
+  run(copyFiles({ obsolete: [], outdated: [], run: 'last', stays: true }), 'snapshot.0\n');
+  run(copyFiles({ obsolete: [], outdated: ['last', 'old'], run: 'new', stays: false }), 'snapshot.0\n');
+  expect(readdirSync(backups)).toEqual(['disk-1', 'last', 'new']);
+});
+
+test('after a move, a former folder loses only backups, and none if another server has it now', () => {
+  const { backups, run } = member();
+  const data = dirname(backups);
+  const [ours, theirs] = [`${data}-former`, `${data}-given-away`];
+  putFiles(data, { myid: '1', 'succession.former': `${ours}\n${theirs}\n` });
+  putFiles(theirs, { myid: '2', 'succession-backup/c/version-2/snapshot.0': '' });
+  putFiles(join(ours, 'succession-backup'), { 'a/version-2/snapshot.0': '', 'b/version-2/currentEpoch': '' });
+  run(copyFiles({ obsolete: [], outdated: ['a', 'b', 'c'], run: 'new', stays: false }), 'snapshot.0\n');
+  expect([ours, theirs].map((one) => readdirSync(join(one, 'succession-backup')))).toEqual([['b'], ['c']]);
 });
 
 test('after a failed copy, the outdated backup stays, and no half backup does', () => {
