@@ -89,9 +89,9 @@ async function soakingRun(desk: Desk): Promise<void> {
   const address = await new Promise<Buffer>((resolve) => watch.child.stdout?.once('data', resolve));
   expect(String(address)).toMatch(/^http:\/\/127\.0\.0\.1:/);
   await desk.type(locked, 'approve');
-  const { status, err } = await apply.end;
+  const { status, out, err } = await apply.end;
   expect(status, err).toBe(0);
-  await desk.type(err.replace(', or -o html', ''), 'show');
+  await desk.type(out, 'show');
 }
 
 async function finishedReplacement(desk: Desk): Promise<void> {
