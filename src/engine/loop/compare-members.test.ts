@@ -196,6 +196,19 @@ test('the last check says if it could not keep the files of a member with other 
   ]);
 });
 
+test('the last check names a member whose logs it could not read', async () => {
+  const { trial } = await restarts('3.9.4', () => [], 'digests', leaderOnly);
+  const { platform } = trial.cluster;
+  platform.examine = async (asked) => {
+    const all = examined(asked);
+    if (asked.depth !== 'deep' || trial.cluster.actions.length === 0) return all;
+    const data = new Map(all.verdicts.data).set(host(1), unreadVerdict('no answer'));
+    return { ...all, verdicts: { ...all.verdicts, data } };
+  };
+  await trial.start();
+  expect((await trial.state()).verdict?.unreadLogs).toEqual([host(1)]);
+});
+
 test.each([
   [3, []],
   [Infinity, ['no Mesos master is elected']],

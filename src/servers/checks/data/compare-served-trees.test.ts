@@ -160,3 +160,37 @@ test('a value that is too long to be read is counted', async () => {
   };
   expect(await compareServedTrees({ ...trees, read }, [], whole)).toMatchObject({ compared: 2, long: 1 });
 });
+
+const [withZnode, without] = [historyOf(['create /a']), historyOf([])];
+
+test('a walk that has reached its time limit has not read the whole tree', async () => {
+  const found = await compareServedTrees(served([without, without, without]), [], { ...whole, limitMs: 0 });
+  expect(found).toMatchObject({ compared: 0, isCutShort: true });
+});
+
+test('children that no member lists count as hidden, and those that one member lists are compared', async () => {
+  const trees = served([withZnode, withZnode, withZnode]);
+  const listedBy = (only: string) => {
+    const childrenOf: typeof trees.childrenOf = async (member, path) =>
+      member === only ? trees.childrenOf(member, path) : 'denied';
+    return compareServedTrees({ ...trees, childrenOf }, [], whole);
+  };
+  expect(await listedBy('nobody')).toMatchObject({ compared: 1, denied: 1 });
+  expect(await listedBy('zk2')).toMatchObject({ compared: 2, denied: 0 });
+});
+
+test('two members that differ are both odd, also in a znode that one of them lacks', async () => {
+  const trees = { ...served([withZnode, without]), members: ['zk1', 'zk2'] };
+  const { differences } = await compareServedTrees(trees, ['/a'], whole);
+  expect(differences[0]).toMatchObject({ path: '/a', odd: ['zk1', 'zk2'], ahead: ['zk1'] });
+});
+
+test('a member that shows nothing of a znode does not differ in it', async () => {
+  const trees = served([withZnode, withZnode, withZnode]);
+  const read: typeof trees.read = async (member, path) =>
+    member === 'zk3' ? 'denied' : trees.read(member, path);
+  expect(await compareServedTrees({ ...trees, read }, [], whole)).toMatchObject({
+    differences: [],
+    denied: 2,
+  });
+});

@@ -30,6 +30,7 @@ interface Scene {
   readonly logged?: string;
   /** The attempts in which a member does not answer. */
   readonly unanswered?: readonly number[];
+  readonly isZk2Down?: true;
   readonly summary?: Comparison;
   readonly request?: Pick<ExamRequest, 'depth' | 'comparesZnodes'>;
 }
@@ -70,7 +71,12 @@ function compared(scene: Scene) {
   });
   const disk = memoryDisk('zk3', logOf(transaction(zxid(1, 1), 1, logged ?? '/a')));
   standInDisks({ zk3: logged === undefined ? silentDisk(disk) : disk });
-  const modes = { zk1: 'leader', zk2: 'follower', zk3: 'follower', zk4: null } as const;
+  const modes = {
+    zk1: 'leader',
+    zk2: scene.isZk2Down ? null : 'follower',
+    zk3: 'follower',
+    zk4: null,
+  } as const;
   return withZnodesCompared(
     standInSite({}),
     (request ?? { depth: 'quick', comparesZnodes: true }) as ExamRequest,
@@ -112,6 +118,7 @@ test.each<[string, string[], Scene]>([
     { summary: otherDigest, request: ofStatus('quick') },
   ],
   ['another digest and a lack of writes', ['rebuild zk3'], { summary: otherDigest, lacks: '/a' }],
+  ['only two members', ['keep zk1', 'rebuild zk3'], { lacks: '/a', isZk2Down: true }],
   ['a deep check without digests', ['keep zk3'], { owns: '/a', request: ofStatus('deep') }],
   ['one attempt without an answer', ['keep zk3'], { owns: '/a', unanswered: [1] }],
   ['no answer', ['unchecked null'], { unanswered: [1, 2] }],
