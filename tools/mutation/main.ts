@@ -35,7 +35,7 @@ if (wanted.some((word) => parts.every(({ name }) => name !== word))) {
   process.exit(wanted.includes('--help') ? 0 : 2);
 }
 
-const sum = { detected: 0, all: 0 };
+const sum = { detected: 0, all: 0, failedParts: 0 };
 for (const { name, floor, run } of parts.filter(
   (part) => wanted.length === 0 || wanted.includes(part.name),
 )) {
@@ -45,11 +45,13 @@ for (const { name, floor, run } of parts.filter(
   const verdict = `${hasPassed ? '' : 'FAILED, '}floor ${floor} %`;
   process.stdout.write(`${name}: ${scoreWords(detected, all)}, ${verdict}\n`);
   for (const survivor of survivors) process.stdout.write(`  survived: ${survivor}\n`);
-  if (!hasPassed) process.exitCode = 1;
+  if (!hasPassed) sum.failedParts += 1;
   sum.detected += detected;
   sum.all += all;
 }
 process.stdout.write(`Together: ${scoreWords(sum.detected, sum.all)}\n`);
+// Vitest has set it to 1 for each test that has noticed a mutant.
+process.exitCode = sum.failedParts > 0 ? 1 : 0;
 
 function scoreWords(detected: number, all: number): string {
   return `${detected} of ${all} mutants detected (${((100 * detected) / all).toFixed(1)} %)`;

@@ -56,7 +56,12 @@ export function runStryker(copy: string, { code, tests }: Decision): Tally {
     jsonReporter: { fileName: 'report.json' },
     logLevel: 'warn',
   };
-  const test = { include: tests.map((file) => `src/${file}`), isolate: false, testTimeout: 600_000 };
+  const test = {
+    include: tests.map((file) => `src/${file}`),
+    setupFiles: ['src/platforms/registry.ts'],
+    isolate: false,
+    testTimeout: 600_000,
+  };
   const plugin = JSON.stringify(join(import.meta.dirname, 'lasting-worker.mjs'));
   writeFileSync(
     join(copy, 'vitest.config.mjs'),
