@@ -85,3 +85,11 @@ test('a snapshot of a real server gives the same survey as its logs alone', asyn
   expect(ofLogs?.largestSession).toBeGreaterThan(48);
   expect(ofLogs?.withTimeToLive).not.toEqual([]);
 });
+
+test('logs without a snapshot are surveyed although the first epoch has no transaction', async () => {
+  const disk = memoryDisk('zk1', { 'log.200000001': logFile(change(0x2_0000_0001, 'ephemeral /a')) });
+  const content = await readDisk(disk, { transfer: 'as-needed' });
+  if (content.kind === 'unknown') throw new Error(content.reason);
+  expect(content.damage?.kind).toBe('unproved');
+  expect(await surveyZnodes(disk, content, {})).toMatchObject({ value: { largestSession: { path: '/a' } } });
+});

@@ -15,8 +15,9 @@ export async function surveyZnodes(
   { needed, damage }: Pick<DiskContent, 'needed' | 'damage'>,
   { ownNode, say }: Pick<ReadingOptions, 'say'> & { readonly ownNode?: string },
 ): Promise<Evidence<ZnodeSurvey>> {
-  // A running server writes during the reading, so its logs can seem short.
-  if (damage !== null && damage.kind !== 'short') return { kind: 'unknown', reason: damage.reason };
+  // A running server writes during the reading, so its logs can seem short. Unproved files are valid, and its next start loads them.
+  if (damage !== null && damage.kind !== 'short' && damage.kind !== 'unproved')
+    return { kind: 'unknown', reason: damage.reason };
   const sessions = new Map<bigint, SessionSize>();
   const tops = new Map<Trait, Set<string>>();
   const open = countingOpen(
