@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { familyOf } from '../model/family.js';
 import { releaseRules, requestedReleases } from './stage-releases.js';
 import { plainRestarts } from './work/stage-work.js';
 
@@ -20,4 +21,11 @@ test.each([
 ])('in a round from %s to %s beside %j, who must not outlive a leader: %j', (from, to, others, expected) => {
   const work = { ...plainRestarts([]), how: { kind: 'upgrade', versions: { from, to } } } as const;
   expect(releaseRules(work, [from, ...others]).mustNotOutlive).toEqual(expected);
+});
+
+test('members of two families get the rules of both', () => {
+  expect(releaseRules(plainRestarts([]), ['3.4.14', '3.8.0', '3.4.13'])).toEqual({
+    family: familyOf('3.4.14'),
+    otherFamilies: [familyOf('3.8.0')],
+  });
 });

@@ -72,6 +72,7 @@ export const decisions: readonly Decision[] = [
         'hasDifferentData',
       ],
       'engine/loop/reseed.ts': ['reseedable'],
+      'engine/loop/returning-members.ts': 'all',
       'engine/run/run-disks.ts': ['diskRulesOf'],
       'platforms/kubernetes/actions/hold-pod.ts': [
         'holdPod',
@@ -210,5 +211,93 @@ export const decisions: readonly Decision[] = [
     floor: 79,
     code: { 'servers/backup/create/agreeing-members.ts': 'all' },
     tests: ['servers/backup/create/agreeing-members.test.ts'],
+  },
+  {
+    name: 'order',
+    floor: 77,
+    code: {
+      'model/releases.ts': ['hazardIn', 'needsRemedy', 'knownLossIn', 'hazardsIn', 'isInRange', 'rankOf'],
+      'planner/stage-releases.ts': ['requestedReleases', 'releasesAround', 'releaseRules'],
+      'planner/predict/stale.ts': 'all',
+      'planner/schedule/without-stale.ts': 'all',
+    },
+    tests: [
+      'model/releases.test.ts',
+      'planner/stage-releases.test.ts',
+      'planner/schedule/safe-orders.test.ts',
+    ],
+  },
+  {
+    name: 'election',
+    floor: 74,
+    code: {
+      'engine/observe/release-rules.ts': 'all',
+      'engine/observe/can-stall.ts': 'all',
+      'engine/loop/stalled-election.ts': 'all',
+    },
+    tests: [
+      'engine/loop/outliving.test.ts',
+      'engine/loop/stalled-election.test.ts',
+      'engine/loop/held-leader.test.ts',
+    ],
+  },
+  {
+    name: 'members',
+    floor: 63,
+    code: {
+      'engine/loop/compare-members.ts': 'all',
+      'engine/loop/log-holes.ts': 'all',
+      'engine/loop/unread-members.ts': ['awaitNextReading', 'awaitUnread'],
+      'engine/tasks/final-check.ts': ['finalVerdict', 'membersAtEnd'],
+      'engine/tasks/keep-after-loss.ts': ['mayHaveWrites', 'keepFilesOf'],
+    },
+    tests: ['engine/loop/read-members.test.ts', 'engine/loop/compare-members.test.ts'],
+  },
+  {
+    name: 'znodes',
+    floor: 74,
+    code: {
+      'servers/checks/data/compare-served-trees.ts': 'all',
+      'servers/checks/data/znode-differences.ts': 'all',
+      'servers/checks/data/same-znodes.ts': 'all',
+      'servers/storage/history/epoch-ends.ts': 'all',
+    },
+    tests: [
+      'servers/checks/data/compare-served-trees.test.ts',
+      'servers/checks/data/same-znodes.test.ts',
+      'servers/storage/history/epoch-ends.test.ts',
+    ],
+  },
+  {
+    name: 'restore',
+    floor: 77,
+    code: {
+      'servers/storage/tree/read-deleted.ts': 'all',
+      'servers/restore/plan-changes.ts': [
+        'planChanges',
+        'changeOfPresent',
+        'lasting',
+        'isSameValue',
+        'countNewChildren',
+        'grantWithin',
+      ],
+    },
+    tests: ['servers/storage/tree/read-deleted.test.ts', 'servers/restore/plan-changes.test.ts'],
+  },
+  {
+    name: 'operator',
+    floor: 85,
+    code: {
+      'platforms/kubernetes/observe/foreign-changes.ts': 'all',
+      'platforms/kubernetes/under-operator.ts': [
+        'isAccepted',
+        'whyNotNow',
+        'guarded',
+        'changeAlarms',
+        'guardedTasks',
+      ],
+      'platforms/kubernetes/actions/hold-pod.ts': ['changedSet'],
+    },
+    tests: ['platforms/kubernetes/under-operator.test.ts'],
   },
 ];

@@ -161,9 +161,12 @@ export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = 
     ...noticedBy(`${backup}/shell/backup-scripts.test.ts`, {
       [`${beforeRun}/shell/copy-data-files.sh`]: [
         ['is_kept "$1" || ', ''],
+        ['is_last "$1" || ', ''],
+        ['[ "$stays" = no ]'],
         ['eval "set -- $obsolete"', 'eval "set -- $obsolete $outdated"'],
         ['if [ -n "$newest_log" ]', 'if false'],
       ],
+      'servers/storage/copies/shell/backups.sh': [['[ -e "$former_folder/myid" ]', 'false']],
       [`${backup}/shell/end-backup.sh`]: [['[ ! -d "$place/$run.partial" ] ||', 'false ||']],
     }),
   ],
@@ -233,6 +236,81 @@ export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = 
     }),
     ...noticedBy('servers/backup/create/write-archive.test.ts', {
       'servers/backup/create/write-archive.ts': [[' || received !==', ' && received !==']],
+    }),
+  ],
+  'quoted-loss': [
+    // This file makes a plan while it loads, so StrykerJS can't use it.
+    ...noticedBy('planner/findings/release-change-findings.test.ts', {
+      'model/change/large-session.ts': [
+        ['2 * bytes > limitBytes', 'bytes > limitBytes'],
+        ["?? 'true')", "?? 'false')"],
+      ],
+    }),
+    ...noticedBy('servers/checks/data/compare-served-trees.test.ts', {
+      'servers/checks/data/znode-differences.ts': [
+        ['isAhead: () => true', 'isAhead: () => false'],
+        [' ${checksum}`', '`'],
+        ['own.mzxid >= other.mzxid', 'own.mzxid > other.mzxid'],
+        ['own.aversion > other.aversion', 'false'],
+        [' || own.pzxid > other.pzxid', ''],
+      ],
+    }),
+    ...noticedBy('servers/restore/plan-writes.test.ts', {
+      'servers/restore/plan-writes.ts': [
+        ['overwrite && facts.unread.length > 0', 'false'],
+        ['exposed.length > 0', 'false'],
+        ['facts.beyondLimit.length > 0', 'false'],
+      ],
+    }),
+    ...noticedBy('servers/restore/restore-leftovers.test.ts', {
+      'servers/restore/restore-leftovers.ts': [
+        ['!hasLeftovers(folder.path) || ', ''],
+        [' || (await isWorkedOn(folder.path))', ''],
+        ["(await readMark(folder)) !== 'none'", 'false'],
+        ["journal.kind === 'damaged'", 'false'],
+        ['journal.records.length > 0', 'false'],
+      ],
+    }),
+  ],
+  'quoted-move': [
+    ...noticedBy(`${hosts}/shell/move-files.test.ts`, {
+      [`${hosts}/shell/move-files.sh`]: [
+        [' && is_same "$log" "$to_log"', ''],
+        [' && is_same "$log" "$from_log"', ''],
+        ['if ! is_same "$left_data" "$data"', 'if true'],
+        ['is_same "$(dirname "$(readlink -f "$data/myid")")" "$left_data"', 'false'],
+        ['rm -f "$left_data/myid"'],
+        ['fail write "$copy_error"'],
+        ['fail folder-copy "$original"'],
+        ['each_move require_empty'],
+        ['keep_disk "$moved_disk" link'],
+        ['each_move copy_moved'],
+        ['text=$(copy_own_files 2>&1)'],
+        ['if alive || ', 'if '],
+        ['[ "$(each_move state_of_moved)" != "$state_before" ]', 'false'],
+      ],
+      [`${hosts}/shell/movable.sh`]: [
+        ['log:log.* | ', ''],
+        ['data:snapshot.* | ', ''],
+        [' | data:*Epoch', ''],
+        ['[ -z "$other_file" ]'],
+        ['fail folder-used "$3/myid"'],
+        [' && is_same "$named_log" "$log"', ''],
+        ['|| each_move require_empty', ''],
+      ],
+      'servers/storage/retention/shell/keep-or-delete.sh': [
+        [' && [ ! "$2/version-2" -ef "$3/version-2" ]', ''],
+        ['[ -e "$kept/$1" ]'],
+      ],
+    }),
+    ...noticedBy(`${hosts}/shell/carry-configuration.test.ts`, {
+      [`${hosts}/shell/carry-configuration.sh`]: [
+        ['[ ! -e "$configuration" ] && ', ''],
+        ['! is_taken "$2"'],
+        ['while is_taken "$unused"', 'while false'],
+        ['[ -e "$1.copied" ] && ', ''],
+        [' && [ "$1" != "$(readlink -f "$configuration")" ]', ''],
+      ],
     }),
   ],
 };

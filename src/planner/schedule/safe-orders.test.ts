@@ -13,6 +13,7 @@ import type { Plan, Step } from '../plan.js';
 import type { StageState } from '../stage-state.js';
 import { topologyOf } from '../../proof/zookeeper/topology.js';
 import { momentOf, playSteps, stepEffect } from '../predict/predict.js';
+import { staleAfter } from '../predict/stale.js';
 import { makePlan } from '../plan-change.js';
 import { checkPlan } from '../verify/check-plan.js';
 import { staleRefutation } from '../verify/stale-refutation.js';
@@ -97,6 +98,35 @@ describe('on a release where no server may outlive its leader', () => {
       }
     },
   );
+
+  test.each([
+    ['has outlived the leader', 1, { stale: [zk(1)] }, 'stop 1'],
+    ['has started since', 1, { stale: [] }, ''],
+    ['runs alone, and nothing else is known', 1, {}, ''],
+    ['runs beside one that still has to stop', 2, {}, 'stop 1, stop 2'],
+  ])('without a leader, the stops if a restarted server %s', (_, running, known, stops) => {
+    const { stageState } = at(tasksOf(planOf('3.4.10', 'restart', 5, 5)), 0);
+    const servers = stageState.servers.map((server, index) => ({
+      ...server,
+      running: index < running,
+      holds: index === 0 ? ('to' as const) : server.holds,
+    }));
+    const steps = schedule({ ...stageState, servers, leader: null, ...known }) ?? expect.unreachable();
+    expect(words(steps.filter(({ kind }) => kind === 'stop'))).toBe(stops);
+  });
+
+  test('a leader that loses its quorum is stale, although nobody elects', () => {
+    const { stageState } = at(tasksOf(planOf('3.4.10', 'restart', 3, 3)), 0);
+    const topology = topologyOf(stageState);
+    const start = momentOf(topology, stageState);
+    let moment = start;
+    const steps = [0, 1].map((server) => {
+      const effect = stepEffect(topology, moment, { kind: 'stop', server }, 'leader');
+      moment = effect.after;
+      return { kind: 'stop', server, effect } as const;
+    });
+    expect(staleAfter(topology, { from: true, to: true }, start, steps)).toEqual([0, 0b100]);
+  });
 
   test('a replacement stops all servers without the consent to an outage, and says why', () => {
     const plan = planOf('3.4.10', 'replace', 3, 2);
