@@ -3,7 +3,7 @@
 import type { LockHolder } from '../engine/contract/cluster-lock.js';
 import { JournalUnwritableError } from '../engine/journal/journal.js';
 import { verificationDocument } from '../output/plan/verification-document.js';
-import { failureLines, findingLines, type Wrap } from '../output/status/failure-text.js';
+import { findingLines, refusalLines, type Wrap } from '../output/status/failure-text.js';
 import { documentText } from '../output/text/document-text.js';
 import type { Palette } from '../output/text/palette.js';
 import { type Problem, ProblemError } from './problem.js';
@@ -55,7 +55,7 @@ export function problemLines(problem: Problem, palette: Palette, wrap?: Wrap): r
         '  Make the plan again with `succession plan --output json`.',
       ];
     case 'not-ready':
-      return failureLines(problem.failure, palette, undefined, wrap);
+      return refusalLines(problem.failure, palette, wrap);
     case 'run-active':
       return [...drivenLines(problem.by, palette), ...problem.advice];
     case 'aborted':

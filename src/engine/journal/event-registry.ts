@@ -205,5 +205,7 @@ function stepList(steps: readonly StepAction[]): string {
 }
 
 function actedMessage({ id, result, evidence }: EventOf<'step-acted' | 'task-acted'>): string | null {
-  return result === 'done' ? null : [`${id} ${result}`, evidence.join('; ')].filter(Boolean).join(': ');
+  if (result === 'done') return null;
+  const what = result === 'failed' ? `${id} failed` : `the outcome of ${id} is not known`;
+  return [what, evidence.join('; ')].filter(Boolean).join(': ');
 }

@@ -82,6 +82,12 @@ export async function withFoundCauses(
   const isQuoted = (line: string): boolean => [message, ...seen].some((text) => text.includes(line));
   const isNamed = (one: MemberFinding): boolean =>
     [one.seen, `${one.host}`].every((part) => message.includes(part));
+  // A failed action has named its cause, which need not be in the log of the server that it has stopped.
+  const isNews = (one: MemberFinding): boolean =>
+    code !== 'action-failed' ||
+    one.code !== 'cause-unknown' ||
+    one.log.length > 0 ||
+    !suspects.some((host) => host === one.host);
   const replaced = [readLogsRemedy(suspects), ...causes.map(({ remedy }) => remedy)];
   const others = next.filter((remedy) => first === undefined || !replaced.includes(remedy));
   const remedies = [...new Set([...causes.map(correction), ...others])];
@@ -93,7 +99,7 @@ export async function withFoundCauses(
     }),
     seen: [
       ...seen,
-      ...(first === undefined ? unexplained : causes).flatMap((finding) => [
+      ...(first === undefined ? unexplained.filter(isNews) : causes).flatMap((finding) => [
         ...(isNamed(finding) ? [] : [`${finding.host}: ${finding.seen}`]),
         ...finding.log.filter((line) => !isQuoted(line)).map((line) => `${finding.host} logs: ${line}`),
       ]),

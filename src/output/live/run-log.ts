@@ -4,12 +4,15 @@ import type { TaskKind } from '../../engine/contract/task-kinds.js';
 import type { JournalRecord } from '../../engine/journal/events.js';
 import type { RunState } from '../../engine/journal/run-state.js';
 
-/** When these succeed, their evidence only lists the files that they have written. */
+/** When these succeed, their evidence only lists the files and units that they have changed. */
 const onlyWriting: readonly TaskKind[] = [
   'configure',
   'download',
   'write-key',
   'claim-hosts',
+  'install-masters',
+  'stop-all',
+  'start-all',
   'copy-data',
   'keep-disks',
   'replace-data',
@@ -22,7 +25,8 @@ const looking: readonly TaskKind[] = ['checks', 'server-list', 'authority', 'cer
 function isRoutine(record: JournalRecord, { tasks }: RunState): boolean {
   if (record.kind === 'step-done') return (record.mesos?.leaderlessMs ?? 0) === 0;
   // The last lines of the process have the failure in full.
-  if (record.kind === 'run-stopped') return true;
+  if (record.kind === 'run-stopped' || (record.kind === 'step-acted' && record.result === 'failed'))
+    return true;
   if (record.kind !== 'task-done' || record.ignoredBy !== null) return false;
   return (
     record.isRoutine === true || tasks.some(({ id, kind }) => id === record.id && onlyWriting.includes(kind))

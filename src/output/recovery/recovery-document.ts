@@ -177,6 +177,6 @@ function lossSentences({ source, disks, leaders, gone }: Recovery): readonly str
   }
   const lost = gone.length > 0 ? formatList(gone) : 'The members without an intact disk';
   return [
-    `${lost} can have acknowledged later writes. Those are lost, and nobody can tell how many there were.`,
+    `${lost} may have acknowledged later writes. Those are lost, and nobody can tell how many there were.`,
   ];
 }

@@ -47,7 +47,7 @@ function runBackupSection(report: RunReport, withUsual: boolean, extent: Extent)
   const isLeftBehind = backups.some(({ host }) => machineOf(report, host) !== host);
   if (!stays && !isLeftBehind && !withUsual) return [];
   const keeping = stays
-    ? 'They are the only way back to 3.4, so later runs keep them.'
+    ? 'After the upgrade they are the only way back to 3.4, so later runs keep them.'
     : 'Later runs keep the two newest backups, and each one that can have writes that the ensemble lacks.';
   return section(
     'Backup',
@@ -57,7 +57,7 @@ function runBackupSection(report: RunReport, withUsual: boolean, extent: Extent)
     ),
     restoreBlock(report, backups),
     ...recoveryNeeds(report),
-    ...(stays
+    ...(stays && report.status === 'finished'
       ? [
           paragraph(freeingWords),
           verbatim([spell({ kind: 'delete-backup', name: report.run }, report.clusterFile)]),

@@ -134,7 +134,7 @@ export function effectTopics({ effects }: ReportBody): readonly ReportTopic[] {
   const statements = compact([
     missing !== '' && said('warning', `The servers lack what their files ask for: ${missing}.`),
     unread !== '' && said('not-observed', `Not read: ${unread}.`),
-    applied !== '' && said('result', `The running servers have new values of ${applied}.`),
+    applied !== '' && said('result', `Changed on the running servers: ${applied}.`),
     effects.notCompared.length > 0 &&
       said('not-observed', 'The run could not compare each server with its files: see below.'),
   ]);

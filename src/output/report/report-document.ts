@@ -79,6 +79,9 @@ export function reportDocument(
     title: reportHeadline(report),
     blocks: [
       ...(report.simulation === null ? [] : [paragraph(span('warn', simulationWords(report.simulation)))]),
+      ...(report.simulation === null && report.purpose === 'rehearsal' && report.status === 'stopped'
+        ? [paragraph('Only test servers on this machine ran. No cluster was touched.')]
+        : []),
       { kind: 'facts', facts: isFull || !canGoOn(report) ? reportFacts(report) : summaryOf(topics) },
       ...toDoBlocks(report),
     ],

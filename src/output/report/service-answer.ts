@@ -66,7 +66,7 @@ function lastStateAnswer(report: RunReport): TopicAnswer {
     total.acknowledged === 0
       ? [noRecord]
       : [
-          said('time-without-writes', `${withoutWritesWords(report)} so far.`),
+          said('time-without-writes', `${withoutWritesWords(report)} during the run.`),
           said('figure', gapSentence(report)),
           ...unmeasuredStatements(report),
           ofProbe,
@@ -87,13 +87,16 @@ function couldWrite(report: RunReport, health: Health): Pick<TopicAnswer, 'text'
     return report.status === 'running'
       ? { text: 'The run is under way' }
       : { text: 'It is not known whether clients could write when the run ended', tone: 'warn' };
-  if (health.writes === 'no') return { text: 'Clients could not write at the stop', tone: 'bad' };
-  if (endsInGap(report)) return { text: 'No write was acknowledged at the stop', tone: 'bad' };
+  if (health.writes === 'no') return { text: 'When the run stopped, clients could not write', tone: 'bad' };
+  if (endsInGap(report)) return { text: 'When the run stopped, no write was acknowledged', tone: 'bad' };
   if (health.writes === 'unknown')
-    return { text: 'It is not known whether clients could write at the stop', tone: 'warn' };
+    return { text: 'It is not known whether clients could write when the run stopped', tone: 'warn' };
   return health.failureTolerance === 0
-    ? { text: 'Clients could write at the stop, but the next failure can stop all writes', tone: 'warn' }
-    : { text: 'Clients could write at the stop' };
+    ? {
+        text: 'When the run stopped, clients could write. One more failure can stop all writes',
+        tone: 'warn',
+      }
+    : { text: 'When the run stopped, clients could write' };
 }
 
 function memberStatements({ hosts, healthSeenAt }: RunReport, health: Health): readonly ReportStatement[] {
@@ -106,6 +109,12 @@ function memberStatements({ hosts, healthSeenAt }: RunReport, health: Health): r
       `${when}${votes} of ${countWords(list.length, 'member')} served (the quorum is ${quorum}).`,
     ),
     missing.length > 0 && said('members-at-stop', `${formatList(missing)} did not serve.`),
+    tolerance === 0 &&
+      votes > quorum &&
+      said(
+        'members-at-stop',
+        'With their present server lists, not every majority of them can elect a leader.',
+      ),
     leaders.length === 0
       ? said('members-at-stop', 'No leader was seen.')
       : said(leaders.length === 1 ? 'figure' : 'members-at-stop', `${formatList(leaders)} led.`),

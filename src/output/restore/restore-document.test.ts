@@ -28,5 +28,5 @@ test('a sequential name with another value can be a new item, so the plan offers
 test('the plan warns before --overwrite replaces such an item', () => {
   const lists = { differing: [], overwrites: [setting, item] };
   expect(sectionsWith(setting, lists)).toEqual([expect.not.stringContaining('new items')]);
-  expect(sectionsWith(item, lists)).toEqual([expect.stringMatching(/Overwritten.*new items.*--to PATH/)]);
+  expect(sectionsWith(item, lists)).toEqual([expect.stringMatching(/To overwrite.*new items.*--to PATH/)]);
 });

@@ -64,10 +64,10 @@ export function restoreDocument(
       list([...sourceSentences(restore, now), ...notes]),
     ],
     sections: [
-      ...named('Created', subtreeLines(missing), extent),
-      ...withOtherValues('Overwritten', ', after their present values are kept', overwrites, extent),
+      ...named('To create', subtreeLines(missing), extent),
+      ...withOtherValues('To overwrite', ', after their present values are kept', overwrites, extent),
       ...named(
-        'Given their former access lists, after the present ones are kept. The way back needs a login with all rights in these lists',
+        'To get their former access lists, after the present ones are kept. The way back needs a login with all rights in these lists',
         overwrittenAcls,
         extent,
       ),
@@ -89,7 +89,7 @@ function sourceSentences({ source }: Restore, now: number): readonly string[] {
   return compact([
     moment?.kind === 'time' && `The moment is ${pastMomentWords(moment, now)}.`,
     moment?.kind === 'deletion'
-      ? 'Each znode of the deletion comes back as it was when it was deleted.'
+      ? 'Each deleted znode comes back as it was when it was deleted.'
       : `The source is ${tree}.`,
     source.integrity?.kind === 'damaged' &&
       `The source is not intact, and ends with ${tree}: ${source.integrity.damage.reason}.`,
@@ -116,7 +116,7 @@ function clientSentences({ transactions, extraWrites, temporaryAcls, load }: Res
   return compact([
     transactions === 1
       ? 'All writes are one transaction, so clients can read no part of it.'
-      : `The writes take ${transactions} transactions, so watchers will see parts. Stop the application first if it reacts to a part.`,
+      : `The writes take ${transactions} transactions, so watchers will see an incomplete subtree. Stop the application first if that can mislead it.`,
     raisesCounters &&
       transactions > 1 &&
       'Until the run has finished, a new sequential znode can get a number that was used before. So stop the clients that create such znodes.',

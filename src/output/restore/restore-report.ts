@@ -49,7 +49,7 @@ function changeAnswer(report: RunReport, restore: Restore): TopicAnswer {
       statements: [
         said(
           'warning',
-          'Counters can still be low, so keep the clients stopped that create sequential znodes.',
+          'Sequence counters can still be too low. If a client creates sequential znodes, keep it stopped.',
         ),
       ],
       tone: 'warn',
@@ -143,7 +143,7 @@ function leftoverSection({ status, run }: RunReport, { temporaryAcls }: Restore)
   return section(
     'Left by the unfinished run',
     paragraph(
-      `The folder of the run has the values of the znodes${ofAcls}. ${temporaryAcls === 0 ? '' : 'Without that login, no further restore can finish the subtree. '}If you will not resume it, remove that:`,
+      `The folder of the run has a copy of the values to restore${ofAcls}. ${temporaryAcls === 0 ? '' : 'Without that login, no further restore can finish the subtree. '}Only if you will not resume the run, remove these leftovers:`,
     ),
     verbatim([spell({ kind: 'abandon', run })]),
   );

@@ -49,12 +49,35 @@ function isContinuable({ status, simulation }: RunState | RunReport): boolean {
 /** Breaks a text into lines, as `wrapped` does, which the dashboard can't load. */
 export type Wrap = (text: string, rest: string, first: string) => readonly string[];
 
+const unwrapped: Wrap = (text, _, first) => [first + text];
+
 /** The lines of a failure: cause, evidence, and last the commands. `run`: the stopped run, when it can be continued. */
 export function failureLines(
   failure: Failure,
   palette: Palette,
   run?: ContinuableRun,
-  wrap: Wrap = (text, _, first) => [first + text],
+  wrap: Wrap = unwrapped,
+): readonly string[] {
+  const word =
+    failure.isPlanned === true ? palette.warn('Paused') : `${palette.bad('Stopped')} (${failure.code})`;
+  return linesAfter(word, failure, run, wrap);
+}
+
+/** As {@link failureLines}, for a command that has begun no run. */
+export function refusalLines(failure: Failure, palette: Palette, wrap: Wrap = unwrapped): readonly string[] {
+  return linesAfter(
+    `${palette.bad('Refused')}, and nothing was changed (${failure.code})`,
+    failure,
+    undefined,
+    wrap,
+  );
+}
+
+function linesAfter(
+  word: string,
+  failure: Failure,
+  run: ContinuableRun | undefined,
+  wrap: Wrap,
 ): readonly string[] {
   const fit = (indent: string, text: string): readonly string[] => wrap(text, `${indent}  `, indent);
   const next = [
@@ -62,8 +85,6 @@ export function failureLines(
     ...commandLines(waysOn(failure, run), '    ', wrap),
   ];
   const seen = seenLines(failure).flatMap((line) => fit('    ', line));
-  const word =
-    failure.isPlanned === true ? palette.warn('Paused') : `${palette.bad('Stopped')} (${failure.code})`;
   return [
     ...wrap(`${word}: ${failure.message}`, '    ', ''),
     ...(seen.length === 0 ? [] : ['  seen:', ...seen]),

@@ -41,8 +41,8 @@ function fateSentence(fate: MesosLogFate, title: string): string {
         fate.backup === undefined
           ? [fate.host, 'what only the lost masters have stored']
           : [`the backup ${fate.backup} on ${fate.host}`, 'all that came later'];
-      const last = fate.position === 0 ? 'has no write' : `has its last write at position ${fate.position}`;
-      return `All masters get ${title} from ${place}, which ${last}. It can have missed ${missed}: ${losses[fate.log].copied}`;
+      const last = fate.position === 0 ? 'still empty' : `up to position ${fate.position}`;
+      return `All masters get ${title} from ${place} (${last}). It may lack ${missed}: ${losses[fate.log].copied}`;
     }
     case 'begins-empty':
       return `No master has a usable replica of ${title}, so it begins empty. ${losses[fate.log].empty}`;

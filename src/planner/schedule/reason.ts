@@ -55,7 +55,7 @@ function restartReason({ topology, before, step, fullStop }: StepContext): strin
     if (fullStop) return 'all servers have stopped: it starts with its present files';
     const bit = 1 << step.server;
     if ((before.running & bit) === 0) return 'it is down, so it starts before others restart';
-    if (before.leader !== step.server) return 'it follows: no election is needed';
+    if (before.leader !== step.server) return 'it is a follower, so no election is needed';
     return (before.from & ~bit) === 0
       ? 'the leader is last: one election instead of several'
       : 'it leads: the others elect a new leader';

@@ -47,7 +47,7 @@ export function hostRemedy(remedyKind: RemedyKind, member: CheckedMember): Remed
     case 'reach-peers':
       return 'check that these addresses are right, that the hosts run, and that the network lets this member reach them';
     case 'raise-connections':
-      return `if that names no cause, count its connections: a server closes those above maxClientCnxns=${settings.get('maxClientCnxns') ?? '60'} from one address, and above maxCnxns in all. Close some, or raise the limit in ${paths.configuration}`;
+      return `read its log, and count its connections with \`ss -tn\`. A server refuses more than maxClientCnxns=${settings.get('maxClientCnxns') ?? '60'} from one address, and more than maxCnxns in all. Close some, or raise the limit in ${paths.configuration}`;
     case 'move-data':
       return `move dataDir and dataLogDir to a permanent folder${paths.data.startsWith('/var/lib/') ? ' on a disk' : ', such as /var/lib/zookeeper'}`;
     case 'odd-voters':

@@ -65,7 +65,7 @@ describe.skipIf(lacking !== null)(`pods restart${lacking === null ? '' : ` (${la
     esac`);
       const verdict = await zk.writer();
 
-      expect(expectStatus(await zk.run(...newPods), 0)).toMatch(/1\.4 restart zk-\d: it follows/);
+      expect(expectStatus(await zk.run(...newPods), 0)).toMatch(/1\.4 restart zk-\d: it is a follower/);
 
       expect(await verdict()).toMatchObject({ lost: [0, 0, 0], elections: 1 });
       expect(Object.entries(await zk.uids()).filter(([pod, uid]) => before[pod] !== uid)).toHaveLength(3);

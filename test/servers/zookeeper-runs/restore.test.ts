@@ -56,7 +56,7 @@ test(
     });
     first.child.kill('SIGKILL');
     const { err } = await first.end;
-    expect(err.replaceAll(/\s+/g, ' ')).toContain('watchers will see parts');
+    expect(err.replaceAll(/\s+/g, ' ')).toContain('watchers will see an incomplete subtree');
     rmSync(archive);
     const [name = ''] = await listRuns(lab.home);
     const folder = runFolder(lab.home, name);

@@ -86,7 +86,7 @@ function bufferNeed({ tree, longestBytes }: SourceData, { settings, version }: L
 }
 
 const ttlWords = (count: number): string =>
-  `the data have ${countWords(count, 'znode')} with a time to live, which its server would delete as the leader, and keep as a follower`;
+  `its server does not know a time to live, which ${countWords(count, 'znode')} of the source ${count === 1 ? 'has' : 'have'}. A leader would delete such znodes, and a follower would keep them`;
 
 /**
  * `EphemeralType.get` reads the owner of a znode by these settings. What it does not know is an ephemeral znode without a

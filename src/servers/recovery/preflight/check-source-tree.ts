@@ -171,7 +171,7 @@ async function loginProblems(
     const verdict = loginVerdict(tree, node, login, load);
     if (verdict.kind === 'allowed') return [];
     const { kind, path, right } = verdict;
-    const seen = `would ${kind === 'refused' ? '' : 'perhaps '}refuse the run after the start: in the restored data, the ACL of ${path} ${kind === 'refused' ? 'does' : 'may'} not give your login the right to ${right}`;
+    const seen = `its server ${kind === 'refused' ? 'would' : 'might'} lock this run out after the recovery: in the restored data, the ACL of ${path} ${kind === 'refused' ? 'does' : 'may'} not give your login the right to ${right}`;
     return [(kind === 'refused' && isServing ? hostProblem : hostHint)(load.address, seen, loginRemedy)];
   });
 }
