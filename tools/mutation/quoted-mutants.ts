@@ -280,7 +280,7 @@ export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = 
         ['if ! is_same "$left_data" "$data"', 'if true'],
         ['is_same "$(dirname "$(readlink -f "$data/myid")")" "$left_data"', 'false'],
         ['rm -f "$left_data/myid"'],
-        ['fail write "$copy_error"'],
+        ['"$duplicate" 2>&1 && sync', '"$duplicate" 2>&1; sync'],
         ['fail folder-copy "$original"'],
         ['each_move require_empty'],
         ['keep_disk "$moved_disk" link'],

@@ -73,13 +73,11 @@ test.each([
 test.each([
   ['a log', `new/version-2/${logName}`],
   ['another myid', 'new/myid'],
-])('a new folder with %s is refused before the stop, and also after it', async (_, path) => {
+])('a new folder with %s is refused after the stop, and also before it', async (_, path) => {
   const { at, run, prepare } = stoppedServer();
-  put(at(path), 'theirs');
+  const appears = `printf theirs >"\${data%/*}/${path}"`;
+  expect(await run(prepare('new', 'new'), appears, 'move_files')).toBe('failed');
   expect(await run(prepare('new', 'new'))).toBe('failed');
-  expect(await run('new_data=${data%/*}/new; new_log=$new_data', 'each_move make_target', 'move_files')).toBe(
-    'failed',
-  );
   expect(readFileSync(at(path), 'utf8')).toBe('theirs');
 });
 
