@@ -60,7 +60,7 @@ test('a quorum that acknowledges no write is no proof that clients could write',
   const { report } = runWith({ kind: 'run-stopped', failure, servers: stateAfter(10).serversAtStop });
   const gaps = [{ at: at(records, 3).at, tookMs: 2100, cause: null }];
   const availability = { startedAt: report.startedAt, bucketMs: 1000, acknowledged: [], gaps };
-  expect(reportFacts(report)[0]?.text).toMatch(/^Clients could write/);
+  expect(reportFacts(report)[0]?.text).toMatch(/^At the last check, clients could write/);
   expect(reportFacts({ ...report, availability })[0]?.tone).toBe('bad');
 });
 

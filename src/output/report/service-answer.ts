@@ -87,16 +87,16 @@ function couldWrite(report: RunReport, health: Health): Pick<TopicAnswer, 'text'
     return report.status === 'running'
       ? { text: 'The run is under way' }
       : { text: 'It is not known whether clients could write when the run ended', tone: 'warn' };
-  if (health.writes === 'no') return { text: 'When the run stopped, clients could not write', tone: 'bad' };
-  if (endsInGap(report)) return { text: 'When the run stopped, no write was acknowledged', tone: 'bad' };
+  if (health.writes === 'no') return { text: 'At the last check, clients could not write', tone: 'bad' };
+  if (endsInGap(report)) return { text: 'At the last check, no write was acknowledged', tone: 'bad' };
   if (health.writes === 'unknown')
-    return { text: 'It is not known whether clients could write when the run stopped', tone: 'warn' };
+    return { text: 'It is not known whether clients could write at the last check', tone: 'warn' };
   return health.failureTolerance === 0
     ? {
-        text: 'When the run stopped, clients could write. One more failure can stop all writes',
+        text: 'At the last check, clients could write. One more failure can stop all writes',
         tone: 'warn',
       }
-    : { text: 'When the run stopped, clients could write' };
+    : { text: 'At the last check, clients could write' };
 }
 
 function memberStatements({ hosts, healthSeenAt }: RunReport, health: Health): readonly ReportStatement[] {
