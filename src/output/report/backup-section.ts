@@ -26,12 +26,24 @@ export function backupSection(
     : [];
 }
 
-/** One backup restores every member: see docs/how-to/back-up-and-restore.md. */
-function runBackupSection(report: RunReport, withUsual: boolean, extent: Extent): readonly Section[] {
-  const { tasks, lost, recovery } = report;
+function backupsOf({ tasks, lost }: RunReport): readonly Backup[] {
   const made = tasks.findLast(({ outputs }) => outputs.backups !== undefined)?.outputs.backups ?? [];
   const gone = (lost?.members ?? []).filter(({ condition }) => condition === 'gone');
-  const backups = made.filter(({ host }) => gone.every(({ address }) => address !== host));
+  return made.filter(({ host }) => gone.every(({ address }) => address !== host));
+}
+
+/** What undoes a finished recovery. Its short report has this command in place of the section. */
+export function undoCommand(report: RunReport): string | null {
+  const { recovery, purpose, status } = report;
+  // After an earlier attempt, the former data can be in the copies of several runs.
+  if (recovery === undefined || (recovery.formerData ?? []).length > 0) return null;
+  return purpose === 'apply' && status === 'finished' ? restoreCommand(report, backupsOf(report)) : null;
+}
+
+/** One backup restores every member: see docs/how-to/back-up-and-restore.md. */
+function runBackupSection(report: RunReport, withUsual: boolean, extent: Extent): readonly Section[] {
+  const { recovery } = report;
+  const backups = backupsOf(report);
   if (backups.length === 0) return [];
   const byFolder = Map.groupBy(backups, ({ folder }) => folder);
   const places = [
@@ -40,7 +52,7 @@ function runBackupSection(report: RunReport, withUsual: boolean, extent: Extent)
       : byFolder),
   ].map(([path, some]) => `${path} on ${formatList(some.map(({ host }) => machineOf(report, host)))}`);
   if (recovery !== undefined)
-    return extent === 'full' || withUsual || report.status !== 'finished'
+    return extent === 'full' || withUsual || undoCommand(report) === null
       ? keptByRecoverySection(report, backups, places)
       : [];
   const stays = report.stages.some(({ upgrade }) => upgrade !== undefined && endsWayBack(upgrade));
@@ -71,18 +83,24 @@ function recoveryNeeds({ platform }: Pick<RunReport, 'platform'>): readonly Bloc
   return lostQuorum === undefined ? [] : [paragraph(`${lostQuorum.needs}.`)];
 }
 
-/** `recover` looks for a backup on the members, and on the host that `--from-disk` names. */
 function restoreBlock(report: RunReport, backups: readonly Backup[]): Block {
+  const command = restoreCommand(report, backups);
+  return command === null
+    ? paragraph(
+        'Copy its files from a former machine into one folder here, and name that with `recover --from-folder`.',
+      )
+    : verbatim([command]);
+}
+
+/** `recover` looks for a backup on the members, and on the host that `--from-disk` names. Null: none of these has it. */
+function restoreCommand(report: RunReport, backups: readonly Backup[]): string | null {
   const { run, clusterFile, stages } = report;
   const holders = backups.map(({ host }) => host).filter((host) => machineOf(report, host) === host);
   const [first] = holders;
-  if (first === undefined)
-    return paragraph(
-      'Copy its files from a former machine into one folder here, and name that with `recover --from-folder`.',
-    );
+  if (first === undefined) return null;
   const [before, after] = [stages[0]?.from ?? [], stages.at(-1)?.ensemble ?? []];
   const haveAllLeft = holders.every((host) => missingFrom(after, before).includes(host));
-  return verbatim([spell({ kind: 'restore-backup', run, ...(haveAllLeft && { host: first }) }, clusterFile)]);
+  return spell({ kind: 'restore-backup', run, ...(haveAllLeft && { host: first }) }, clusterFile);
 }
 
 /** A backup stays on the machine that a member has left. */

@@ -45,7 +45,7 @@ import {
   tasksSection,
 } from './report-sections.js';
 import type { RunReport } from './report.js';
-import { backupSection } from './backup-section.js';
+import { backupSection, undoCommand } from './backup-section.js';
 import { serverListLines, serverListSection } from './server-list-values.js';
 import { recoverySections } from '../recovery/recovery-report.js';
 import { toDoBlocks, toDoSections } from './to-do-sections.js';
@@ -165,17 +165,15 @@ export function* reportTextAboveEnd(
   const { sections = [], ...document } = reportDocument(report, extent, Infinity);
   const above = sections.filter(({ picture }) => picture !== 'failure');
   yield* documentPieces({ ...document, sections: above }, palette, columns, extent);
-  if (extent === 'short')
-    yield `${restWords(report)}: ${spell({ kind: 'show', run: report.run })} --details\n`;
+  if (extent === 'full') return;
+  const undo = undoCommand(report);
+  if (undo !== null) yield `The way back to the former data: ${undo}\n`;
+  yield `${restWords(report)}: ${spell({ kind: 'show', run: report.run })} --details\n`;
 }
 
 /** What only the full report has. It names the part that a reader will look for. */
 function restWords({ status, purpose, recovery, tasks }: RunReport): string {
-  if (status !== 'finished' || purpose !== 'apply') return 'Everything else';
-  if (recovery !== undefined)
-    return tasks.some(({ outputs }) => (outputs.backups ?? []).length > 0)
-      ? 'The way back, and everything else'
-      : 'Everything else';
+  if (status !== 'finished' || purpose !== 'apply' || recovery !== undefined) return 'Everything else';
   return serverListLines(tasks).length > 0 ? 'The server list, and everything else' : 'Everything else';
 }
 

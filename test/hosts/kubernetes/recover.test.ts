@@ -103,7 +103,7 @@ describe.skipIf(lacking !== null)(
         expectStatus(await zk.run('status'), 0);
         await zk.expectAsInstalled();
 
-        const [, run = ''] = /The way back.* show (\S+) --details/.exec(printed) ?? [];
+        const [, run = ''] = /--from-backup (\S+)/.exec(printed) ?? [];
         expectStatus(await zk.run('recover', '--from-backup', run, '--from-disk', 'zk-2', ...zk.confirm), 0);
         expect(await zk.count('/meanwhile')).toEqual([50, 50, 50]);
         expect(await claims()).toBe(claimsBefore);

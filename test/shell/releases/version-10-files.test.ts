@@ -31,7 +31,9 @@ test('the stored restore that has ended the sessions opens, and the schemas of 0
   );
   const short = (await succession(home, 'show')).out;
   expect(short.trimEnd().split('\n').length).toBeLessThanOrEqual(8);
-  expect(short).toMatch(/later write is lost[^]*ended 1 session[^]*Restart the clients[^]*The way back/);
+  expect(short).toMatch(
+    /later write is lost[^]*ended 1 session[^]*Restart the clients[^]*The way back.*--from-backup/,
+  );
   const full = (await succession(home, 'show', '--details')).out;
   expect(full).toMatch(/recover --from-backup \S+ --from-disk zk1/);
   expect(full.replaceAll(/\s+/g, ' ')).not.toMatch(/stop (?:all clients|them first)/i);
