@@ -57,7 +57,8 @@ function hostResult(host: HostReport, last: StepReport | undefined): Inline {
   const state = stateWords(host);
   if (host.isMissing) return span('bad', state);
   if (last === undefined || last.gate !== null) return state;
-  return [state, ', ', span('warn', `${last.id} ${last.result}`)];
+  const result = last.result === 'gate not passed' ? 'not confirmed' : last.result;
+  return [state, ', ', span('warn', `step ${last.id} ${result}`)];
 }
 
 function stateWords({ role, isMissing, idBefore, idAfter }: HostReport): string {

@@ -135,7 +135,7 @@ test.each([true, false])(
     const end = await trial.resume();
     expect((await trial.state()).approvals[0]?.given?.by).toBe(approved ? 'Bo' : undefined);
     expect(end).toMatchObject({
-      reason: expect.stringMatching(approved ? /^paused by/ : /^Bo did not approve/) as unknown,
+      reason: expect.stringMatching(approved ? /^at the request of/ : /^Bo did not approve/) as unknown,
     });
   },
 );
