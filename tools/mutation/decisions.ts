@@ -214,7 +214,7 @@ export const decisions: readonly Decision[] = [
   },
   {
     name: 'order',
-    floor: 77,
+    floor: 87,
     code: {
       'model/releases.ts': ['hazardIn', 'needsRemedy', 'knownLossIn', 'hazardsIn', 'isInRange', 'rankOf'],
       'planner/stage-releases.ts': ['requestedReleases', 'releasesAround', 'releaseRules'],

@@ -239,7 +239,7 @@ export const quotedMutants: Readonly<Record<string, readonly QuotedMutant[]>> = 
     }),
   ],
   'quoted-loss': [
-    // This file makes a plan while it loads, so StrykerJS can't use it.
+    // This file makes a plan while it loads. With StrykerJS, a mutant that throws there counts as a survivor.
     ...noticedBy('planner/findings/release-change-findings.test.ts', {
       'model/change/large-session.ts': [
         ['2 * bytes > limitBytes', 'bytes > limitBytes'],
