@@ -71,6 +71,15 @@ test.each([
   ).toMatchObject(room);
 });
 
+test('a run does not name its own backup as obsolete, also if the clock has gone back', () => {
+  const earlier = ['a', 'b'].map((name) => ({ name, bytes: 10, disk: '1' }));
+  const free = [{ device: '1', freeBytes: 0, totalBytes: 99, folder: '/data' }];
+  expect(roomFor('a', [{ name: 'snapshot.5', bytes: 10, disk: '1' }], free, earlier)).toEqual({
+    kind: 'enough',
+    obsolete: ['b'],
+  });
+});
+
 test('a backup leaves room for the largest snapshot, also if it copies a smaller one', () => {
   const [large, small] = [50, 10].map((bytes, index) => ({
     name: `snapshot.${index + 1}`,
