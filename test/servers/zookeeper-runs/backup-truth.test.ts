@@ -14,6 +14,7 @@ import { savedBackupSchema } from '../../../src/output/recovery/backup-document.
 import { newestFirst, parseFileName } from '../../../src/servers/storage/disk/disk-files.js';
 import { cases } from '../../support/all-cases.js';
 import { run } from '../../support/commands/command.js';
+import { offeredIn, shellWords } from '../../support/commands/offered.js';
 import { finishedReport, losingLab } from '../../support/zookeeper/lost-quorum.js';
 
 const three = ['zk1', 'zk2', 'zk3'];
@@ -122,7 +123,7 @@ test.for(cases(['3.8', '3.4.14'], ['3.6.4', '3.10.0']))(
     expect(saved).toMatchObject({ differing: [odd], fall: null });
     expect(saved.member).not.toBe(odd);
     expect(saved.said).toMatch(
-      new RegExp(`${odd} has other data.*succession apply --rebuild ${odd} --cluster`, 's'),
+      new RegExp(`${odd} has other data.*succession status --deep --cluster`, 's'),
     );
 
     await lab.order('kill', other);
@@ -178,8 +179,10 @@ test('a leader that lacks znodes is named, and its printed repair leads to a who
   await expect.poll(haveNewSnapshots, { timeout: 120_000 }).toBe(true);
   const refused = await lab.command('backup', join(lab.home, 'b.tar.gz'));
   expect([refused.status, refused.err]).toEqual([5, expect.stringContaining('the leader has other data')]);
-  const repair = /succession (apply --rebuild .*)/.exec(refused.err)?.[1]?.split(' ') ?? [];
-  expect(repair).toContain(lab.other);
+  const [, deep = ''] = /`succession (status --deep [^`]*)`/.exec(refused.err) ?? [];
+  const { out } = await run(lab.home, ...shellWords(deep));
+  const repair = offeredIn(out, 'apply --rebuild');
+  expect(repair, out).toContain(lab.other);
   finishedReport(await run(lab.home, ...repair, '--yes', '-o', 'json'));
 
   const saved = await lab.backUp();
