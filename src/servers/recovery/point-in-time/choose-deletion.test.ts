@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chooseDeletion } from './choose-deletion.js';
-import { deletionsIn, type SubtreeStep } from '../../storage/tree/group-deletions.js';
+import { type Deletion, deletionsIn, type SubtreeStep } from '../../storage/tree/group-deletions.js';
 
 /** A step is `SESSION KIND PATH`, a number is a pause in minutes, and `NAME:` marks the next step. */
 type Line = string | number | readonly Line[];
@@ -327,4 +327,54 @@ test('many deletions take linear time', () => {
   const before = process.cpuUsage();
   expect(outcome([filled, mistake, queue(0, 20_000)])).toBe('mistake');
   expect(process.cpuUsage(before).user).toBeLessThan(4_000_000);
+});
+
+/** `count` lasting znodes that are still missing. It takes no time, and ten zxids from `zxid` on. */
+function deletionAt(zxid: bigint, minute: number, count: number, session = 2n): Deletion {
+  const at = minute * 60_000;
+  return {
+    first: { zxid, at, session },
+    last: { zxid: zxid + 10n, at },
+    steps: [],
+    sessions: 1,
+    path: '/jobs/a',
+    znodes: count,
+    absent: count,
+    lost: count,
+    missing: count,
+    deletedAgain: 0,
+    deletesTop: false,
+    isRoutine: false,
+    isByApplication: false,
+    isUndone: false,
+    usedUp: [],
+  };
+}
+
+const cleanUp = (...place: Parameters<typeof deletionAt>): Deletion => ({
+  ...deletionAt(...place),
+  isByApplication: true,
+});
+const skeleton = { ...deletionAt(1n, 99, 30, 5n), lost: 1, missing: 0, deletedAgain: 29 };
+const withTop = { deletesTop: true };
+
+test.each<[string, string, Deletion, Partial<Deletion>?]>([
+  ['its own session goes on at once', 'several', cleanUp(200n, 101, 1)],
+  ['its own session cleans up later', 'chosen', cleanUp(200n, 102, 1)],
+  ['another session removes the top meanwhile', 'several', { ...deletionAt(105n, 100, 2, 5n), ...withTop }],
+  ['an operator has deleted most of them before', 'several', skeleton],
+  ['an application has done that', 'chosen', { ...skeleton, isByApplication: true }],
+  ['one znode goes hours later', 'several', cleanUp(200n, 300, 1, 5n)],
+  ['that znode is back', 'chosen', { ...cleanUp(200n, 300, 1, 5n), missing: 0 }],
+  ['most are back, and two others go', 'several', cleanUp(200n, 110, 2, 5n), { missing: 10 }],
+  ['all four others are back too', 'chosen', { ...cleanUp(200n, 110, 4, 5n), missing: 0 }, { missing: 10 }],
+  ['an application takes a part meanwhile', 'chosen', cleanUp(105n, 100, 20, 5n), withTop],
+  ['an operator takes a part meanwhile', 'several', deletionAt(105n, 100, 20, 5n), withTop],
+  ['a larger one before it was restored', 'chosen', { ...deletionAt(1n, 99, 90, 5n), isUndone: true }],
+])('a deletion of 40 znodes, if %s: %s', (_, kind, other, fields) => {
+  const deletion = { ...deletionAt(100n, 100, 40), ...fields };
+  const all = other.first.zxid < deletion.first.zxid ? [other, deletion] : [deletion, other];
+  expect(chooseDeletion(all, true)).toEqual(
+    kind === 'chosen' ? { kind, deletion, others: [other] } : { kind, candidates: [deletion, other] },
+  );
 });
