@@ -142,7 +142,7 @@ function noBackupWords({ kind }: NoBackup, status: string): readonly string[] {
     case 'leader-differs':
       return [
         'the leader has other data than the majority. The others log its digests, so their files can’t be proved intact',
-        'To keep the disks as they are, copy the folders version-2 of each member before that repair. After it, repeat the backup.',
+        'To keep the disks as they are, copy the folders version-2 of each member before any repair. After the repair, repeat the backup.',
       ];
     case 'none-whole':
       return ['no member has given an intact copy', `To check the members and their disks: ${status} --deep`];

@@ -179,7 +179,7 @@ test('a leader that lacks znodes is named, and its printed repair leads to a who
   await expect.poll(haveNewSnapshots, { timeout: 120_000 }).toBe(true);
   const refused = await lab.command('backup', join(lab.home, 'b.tar.gz'));
   expect([refused.status, refused.err]).toEqual([5, expect.stringContaining('the leader has other data')]);
-  const [, deep = ''] = /`succession (status --deep [^`]*)`/.exec(refused.err) ?? [];
+  const [, deep = ''] = /succession (status --deep [^`]*)`/.exec(refused.err) ?? [];
   const { out } = await run(lab.home, ...shellWords(deep));
   const repair = offeredIn(out, 'apply --rebuild');
   expect(repair, out).toContain(lab.other);
