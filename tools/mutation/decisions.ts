@@ -182,7 +182,7 @@ export const decisions: readonly Decision[] = [
   },
   {
     name: 'deletion',
-    floor: 74,
+    floor: 83,
     code: { 'servers/recovery/point-in-time/choose-deletion.ts': 'all' },
     tests: ['servers/recovery/point-in-time/choose-deletion.test.ts'],
   },
