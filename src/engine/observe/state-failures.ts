@@ -17,7 +17,7 @@ export function hostUnknown(address: Address, reason: string): Failure {
     message: `${address} can't be observed: ${reason}`,
     seen: [`${address}: ${reason}`],
     expected: 'every host of the stage reports its server',
-    next: [`correct the connection to ${address}`],
+    next: [`correct the connection to ${address}, or the command that has failed there`],
   };
 }
 

@@ -132,7 +132,8 @@ export function effectTopics({ effects }: ReportBody): readonly ReportTopic[] {
     namesWith(effects, result),
   );
   const statements = compact([
-    missing !== '' && said('warning', `The servers lack what their files ask for: ${missing}.`),
+    missing !== '' &&
+      said('warning', `The servers differ from the start files that the run has read: ${missing}.`),
     unread !== '' && said('not-observed', `Not read: ${unread}.`),
     applied !== '' && said('result', `Changed on the running servers: ${applied}.`),
     effects.notCompared.length > 0 &&

@@ -115,7 +115,7 @@ function clientSentences({ transactions, extraWrites, temporaryAcls, load }: Res
   const raisesCounters = (load?.raisedCounters ?? 0) > 0;
   return compact([
     transactions === 1
-      ? 'All writes are one transaction, so clients can read no part of it.'
+      ? 'All writes are one transaction, so clients never see an incomplete subtree.'
       : `The writes take ${transactions} transactions, so watchers will see an incomplete subtree. Stop the application first if that can mislead it.`,
     raisesCounters &&
       transactions > 1 &&

@@ -158,3 +158,49 @@ test('the seed of an unfinished rebuild does not take its host off the members',
     filed.map((address, index) => ({ id: index + 1, address, role: 'participant' })),
   );
 });
+
+/** The host `address` of a file with these further lines, if only the first member has answered. */
+function viewWith(lines: string, first: string, server: Partial<ServerProcess>, address: string) {
+  const file = `schema: succession.cluster/1\nname: zk\nplatform: zookeeper\nensemble: [${first}]\n${lines}`;
+  const given = parseGivenFile(file, 'succession.yaml');
+  const servers = [serverProcess({ text: `clientPort=2181\nserver.1=${first}:2888:3888\n`, ...server })];
+  const found = memberOn({ kind: 'read', address: first, account: 'root', sudo: 'no', servers });
+  if (!given.ok || found.kind !== 'member') throw new Error('no member');
+  const cluster = resolvedCluster(given.value, foundEnsemble([found.member]), found.member);
+  if (!cluster.ok) throw new Error(cluster.faults.map((fault) => fault.message).join('\n'));
+  return hostView(cluster.value, address);
+}
+
+const commandLine = {
+  zkServer: '',
+  arguments: ['java', '-Dname={address}', 'org.apache.zookeeper.server.quorum.QuorumPeerMain', 'zoo.cfg'],
+};
+
+test.each([
+  ['a command line', commandLine],
+  ['zkServer.sh', {}],
+])('the start by %s gets the path of zoo.cfg with the address filled in', (_, server) => {
+  const start = viewWith("paths: { configuration: '/srv/{address}/zoo.cfg' }", 'zk1', server, 'zk1')?.commands
+    .start;
+  expect(start).toContain('ZOOCFGDIR=/srv/zk1');
+  expect(start).not.toMatch(/\/srv\/(?!zk1)/);
+  expect(start).not.toContain('-Dname=zk1');
+});
+
+const ownPaths = (address: string) =>
+  `hosts: [{ address: ${address}, paths: { configuration: /new/zoo.cfg, dataDirectory: /new/data } }]`;
+
+test('a new member with paths of its own is started and found by them', () => {
+  const { start, running } = viewWith(ownPaths('zk4'), 'zk1', commandLine, 'zk4')?.commands ?? {};
+  for (const command of [start, running]) {
+    expect(command).toContain('/new/zoo.cfg');
+    expect(command).not.toContain('/opt/zookeeper/conf/zoo.cfg');
+  }
+});
+
+test('a new member on the same machine does not get the commands of a running one', () => {
+  expect(viewWith(ownPaths('127.0.0.4'), '127.0.0.1', commandLine, '127.0.0.4')?.commands).toMatchObject({
+    running: 'exit 1',
+    stop: 'exit 2',
+  });
+});

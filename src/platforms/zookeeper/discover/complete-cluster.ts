@@ -276,8 +276,13 @@ export function resolvedCluster(
     const place = given.transport === 'local' && known?.server.ownNetwork;
     const own = given.hosts.find((host) => host.address === address);
     const id = servers.find((server) => server.address === address)?.id ?? null;
-    const values = hostOf(given, member);
-    const isBeside = known === undefined && id !== null && isBesideModel(given, address, model);
+    // Commands that are made from another server must name the `zoo.cfg` of this host.
+    const configuration = known === undefined && sought === undefined ? own?.paths?.configuration : undefined;
+    const values = hostOf(
+      configuration === undefined ? given : { ...given, paths: { ...given.paths, configuration } },
+      member,
+    );
+    const isBeside = known === undefined && isBesideModel(given, address, model);
     const server = sought ?? (isBeside ? besideOthers : null);
     const { paths, commands, directory } =
       server?.kind === 'not-found'

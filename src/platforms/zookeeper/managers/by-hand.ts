@@ -109,7 +109,7 @@ function commands(
 ): ServiceCommands {
   const { zkServer, kafkaScript, installer } = server;
   const running = findServer(configuration);
-  const variables = quoteBraces(...environment, `ZOOCFGDIR=${dirname(configuration)}`);
+  const variables = `${quoteBraces(...environment)} ${quote(`ZOOCFGDIR=${dirname(configuration)}`)}`.trim();
   const asServer = (command: string): string =>
     asAccount(server.user, `${sameShell(server)}\nexport ${variables}\n${command}`);
   const script = (verb: string): string =>
@@ -174,7 +174,7 @@ else su -s /bin/sh ${name}
 fi`;
 }
 
-/** Like `quote`. Commands are templates, which would replace `{address}` in an option of the server. */
+/** Like `quote`. Commands are templates, which would replace `{address}` in an option of the server. Only the path of `zoo.cfg` may be a template. */
 function quoteBraces(...words: readonly string[]): string {
   return quote(...words).replaceAll('{', "{''");
 }
@@ -185,13 +185,15 @@ function quoteBraces(...words: readonly string[]): string {
  */
 function inBackground({ arguments: words, output }: ServerProcess, configuration: string): string {
   // The original path of `zoo.cfg` can be relative to a folder that a new member lacks.
-  const command = words.map((word, index) => (isMainClass(words[index - 1] ?? '') ? configuration : word));
+  const command = words.map((word, index) =>
+    isMainClass(words[index - 1] ?? '') ? quote(configuration) : quoteBraces(word),
+  );
   // Java does not start if it can't write its log of garbage collections.
   const logs = [output, ...words.map((word) => /^-Xlog(?:gc:|:.*file=)([^:]+)/.exec(word)?.[1] ?? '')];
   const folders = new Set(logs.filter((file) => file.includes('/')).map(dirname));
   return `${folders.size === 0 ? '' : `mkdir -p ${quote(...folders)} 2>/dev/null\n`}output=${quote(output)}
 (: >>"$output") 2>/dev/null || output=/dev/null
-setsid setsid ${quoteBraces(...command)} </dev/null >>"$output" 2>&1`;
+setsid setsid ${command.join(' ')} </dev/null >>"$output" 2>&1`;
 }
 
 /** The command `ready` for a command line: a new member needs the same Java and the same jars. */

@@ -87,9 +87,7 @@ async function compareServer(
     return [`zoo.cfg on ${address} no longer has ${shownSetting(key, value)}`];
   });
   // key-tasks.ts checks the effect of `reconfigEnabled`.
-  const unreported = lines
-    .filter((line) => !comparable.includes(line) && line[0] !== reconfigKey)
-    .map(([key]) => key);
+  const unreported = lines.filter(([key]) => !reported.has(key) && key !== reconfigKey).map(([key]) => key);
   const parts = [
     host.kind === 'unknown' ? `zoo.cfg was not read (${host.reason})` : 'zoo.cfg has the new lines',
     ...comparable.map(([key]) => `the server reports ${key}=${reported.get(key)}`),

@@ -203,7 +203,7 @@ alive() {
       fi
       ;;
     1) ;;
-    *) fail running "$running_output" ;;
+    *) fail running "commands.running must exit with 0 or 1, but has exited with $?${running_output:+: $running_output}" ;;
   esac
   pid=
   return 1
