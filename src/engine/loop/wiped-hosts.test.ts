@@ -151,13 +151,14 @@ test.each([
 });
 
 test('a disk is compared with the members of the present stage, and those with other data are never freed', () => {
-  const ofRun = { stages: [{ number: 2 }], ...differs('zk1') };
+  const ofRun = { undoes: null, stages: [{ number: 2 }], ...differs('zk1') };
   const [, state] = inSecondStage({ ensemble: list(1, 2, 5) }, ofRun);
   expect(diskRulesOf(state, ['zk2'])).toEqual({
     members: ['zk1', 'zk2', 'zk4', 'zk5'],
     givenUp: [],
     differing: ['zk2', 'zk1'],
   });
+  expect(diskRulesOf({ ...state, undoes: 1 }, ['zk2']).differing).toEqual(['zk1']);
   expect(
     diskRulesOf({ ...state, options: { givenUpDisks: ['zk4'] } } as unknown as RunState).givenUp,
   ).toEqual(['zk4']);

@@ -2,7 +2,7 @@
 
 import { type Address, addressesIn } from '../../model/ensemble.js';
 import type { DiskRules, RunDisks } from '../contract/kept-disk.js';
-import type { RunState } from '../journal/run-state.js';
+import { isRollback, type RunState } from '../journal/run-state.js';
 import type { Run } from './run.js';
 
 export function runDisks(
@@ -16,15 +16,15 @@ export function runDisks(
   };
 }
 
-export function diskRulesOf(
-  { plan, options, reseeds, stages }: RunState,
-  withOtherData: readonly Address[] = [],
-): DiskRules {
+export function diskRulesOf(state: RunState, withOtherData: readonly Address[] = []): DiskRules {
+  const { plan, options, reseeds, stages } = state;
+  // A rollback only distrusts the answers of the member whose step has failed. No check has found other data there.
+  const found = isRollback(state) ? [] : withOtherData;
   const stage = plan.stages.find(({ number }) => number === stages.at(-1)?.number);
   const members = addressesIn(stage?.from ?? plan.from, stage?.ensemble ?? []);
   return {
     members: [...new Set(members)],
     givenUp: options?.givenUpDisks ?? [],
-    differing: [...withOtherData, ...reseeds.map(({ host }) => host)],
+    differing: [...found, ...reseeds.map(({ host }) => host)],
   };
 }

@@ -201,6 +201,15 @@ test('a remedy says when its command is not refused', () => {
   expect(remedyIn({ writes: 'no' })).toContain('only when a quorum serves');
 });
 
+test('advice has no command while the server lists differ', () => {
+  const commands = [{ purpose: 'move them', command: 'succession apply --restart zk1 --set dataDir=/zk' }];
+  const checks = checksOf(memberFinding('data-in-tmp', 'zk1', 'in /tmp', { repair: 'other', commands }));
+  const adviceIn = (more: Partial<ClusterStatus>) =>
+    JSON.stringify(withFittingRemedies(statusOf([], more), checks));
+  expect(adviceIn({})).toContain('--restart');
+  expect(adviceIn({ lists: [] })).not.toContain('--restart');
+});
+
 test('a question of a task comes with what the operator must know', () => {
   const asking = {
     ...run,

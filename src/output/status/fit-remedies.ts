@@ -58,9 +58,14 @@ function unlessUnread(
     : finding;
 }
 
-/** `apply` is refused without a quorum, and while a run holds the lock. */
-function fitted({ writes, run }: ClusterStatus, finding: MemberFinding): MemberFinding {
-  const { code, commands } = finding;
+/** `apply` is refused without a quorum, while a run holds the lock, and while the server lists differ. */
+function fitted({ writes, run, lists }: ClusterStatus, finding: MemberFinding): MemberFinding {
+  const { code, commands, effect } = finding;
+  if (commands !== undefined && lists !== undefined && effect === 'advice')
+    return withRemedy(
+      finding,
+      'first give all members one server list. `succession status` then prints the command',
+    );
   if (
     commands === undefined ||
     isListFault(finding) ||
