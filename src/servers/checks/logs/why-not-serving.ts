@@ -188,7 +188,8 @@ function otherPortCause(member: CheckedMember): MemberFinding | null {
   if (listensAt(member, named).length === 0 || listensAt(member, ports.clientPort).length > 0) return null;
   const seen = `it listens for clients at port ${named}, and Succession asks port ${ports.clientPort}`;
   const edit = `correct clientPort in ${paths.configuration} and restart it, or correct the port in the cluster file`;
-  return lasting(foundOn(member, 'not-serving', seen, { kind: 'correct-address', edit }));
+  // No lasting cause: that would count the member as down, and it can well serve at its own port.
+  return foundOn(member, 'not-serving', seen, { kind: 'correct-address', edit });
 }
 
 function socketCause(member: CheckedMember): MemberFinding | null {
