@@ -292,7 +292,7 @@ export const noticeSamples: readonly (readonly [string, string, string])[] = [
   ['Notification: my state:LOOKING; n.sid:1, n.state:LOOKING', 'harmless', 'the members exchange votes'],
   ['Processing ruok command from /127.0.0.1:4000', 'harmless', 'clients and monitors connect and leave'],
   ['java.net.ConnectException: Connection refused', 'unclear', 'a connection has failed'],
-  ['sh: /opt/zk/bin/zkServer.sh: No such file or directory', 'error', 'the start command names a script or'],
+  ['sh: /opt/zk/bin/zkServer.sh: No such file or directory', 'error', 'a command names a script or'],
   ['java.env: line 9: syntax error near unexpected token', 'error', 'a start script or java.env has a'],
   ['# A fatal error has been detected by the Java Runtime Environment:', 'error', 'Java itself has crashed'],
   [

@@ -49,7 +49,10 @@ export async function readPortsStatus(connectionString: string, stop: AbortSigna
   };
   const next = [
     ...(isAlone ? [wider] : []),
-    { purpose: 'check the hosts too, over SSH', command: typedCommand(['succession', 'init', host]) },
+    {
+      purpose: 'check the hosts too, over SSH. This only reads them, and writes a cluster file here',
+      command: typedCommand(['succession', 'init', host]),
+    },
   ];
   return withVerdict({ ...withChecks(watched, checks), next });
 }

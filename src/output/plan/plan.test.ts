@@ -138,13 +138,13 @@ test('a plan that was proved without faults promises nothing about a failure', (
   const text = (faults: number): string =>
     summaryLines(planFor({ ...request, faults }), plainPalette, { columns: 80 }).join('\n');
   expect(text(0)).toMatch(/^Safe only if nothing fails.*\n[^]*The proof allows no fault: .* lost writes/);
-  expect(text(1)).toMatch(/^Safe: .*\n[^]*A crash can, by a bug of ZooKeeper 3.4.8/);
+  expect(text(1)).toMatch(/^Safe: .*\n[^]*In a crash, a bug of ZooKeeper 3.4.8 can lose/);
 });
 
 test.each([
-  ['3.4.6', '3.4.6', /A crash (?:still )?can, by a bug of ZooKeeper 3.4.6/],
+  ['3.4.6', '3.4.6', /(?:In a crash,|A crash still can, by) a bug of ZooKeeper 3.4.6/],
   ['3.4.10', '3.4.10', /all servers stop, because ZooKeeper 3.4.10/],
-  ['3.8.6', '3.9.4', /A crash (?:still )?can, by a bug of ZooKeeper 3.8.6/],
+  ['3.8.6', '3.9.4', /(?:In a crash,|A crash still can, by) a bug of ZooKeeper 3.8.6/],
   ['3.9.3', '3.9.3', /but ZooKeeper 3.9.3 can lose writes/],
   ['3.9.4', '3.9.4', /no acknowledged write is lost/i],
 ])('a plan from %s to %s claims only what holds there', (from, to, claim) => {

@@ -71,7 +71,7 @@ function proofSentence(plan: Plan, extent: Extent): string {
   if (extent === 'short')
     return bug === undefined
       ? `No acknowledged write is lost, even with ${faultWords(proof.faults)}.${assumed}`
-      : `The steps lose no write. A crash can, by a bug of ZooKeeper ${bug}.${assumed}`;
+      : `The steps lose no write. In a crash, a bug of ZooKeeper ${bug} can lose some.${assumed}`;
   return bug === undefined
     ? `The steps are proved for ${faults}, at any moment: no acknowledged write is lost.${assumed}`
     : `The steps are proved for ${faults}: no step provokes a known loss of writes. A crash still can, by a bug of ZooKeeper ${bug}.${assumed}`;

@@ -82,7 +82,7 @@ export function clientDutySentences(members: Members, recovery: Recovery): reado
   return [
     ...(recovery.sessions?.kind === 'end'
       ? []
-      : ['Until the clients have restarted, two can hold one lock.']),
+      : ['Until the clients have restarted, two of them can hold one lock.']),
     ...particularSentences(members, recovery),
   ];
 }

@@ -166,7 +166,7 @@ function verifiedAnswer(
       ),
     ...lookedUp,
   ]);
-  if (isCertain) return { kind: 'lost-writes', text: 'Earlier writes are not served', statements };
+  if (isCertain) return { kind: 'lost-writes', text: 'Some earlier writes are not served', statements };
   if (unverified > 0) return { kind: 'not-observed', text: 'Verified only in part', statements };
   const isWhole = isCompared && keptDisks.length === 0;
   return { kind: 'data-kept', text: isWhole ? 'No write lost' : 'No write of the probe lost', statements };

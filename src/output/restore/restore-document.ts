@@ -80,7 +80,7 @@ export function restoreDocument(
 }
 
 const stopFirst =
-  'An application can erase its own data when its znodes are gone. Stop such a one now, and start it only after the restore.';
+  'An application can erase its own data when its znodes are gone. Stop such an application now, and start it only after the restore.';
 
 function sourceSentences({ source }: Restore, now: number): readonly string[] {
   if (source.kind === 'overwritten') return [];

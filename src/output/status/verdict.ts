@@ -43,7 +43,7 @@ export function judgeStatus(status: ClusterStatus): JudgedStatus {
       ...strays.map(
         (address) => `all members serve, but ${address} of the connection string is none of them`,
       ),
-      ...(hasLimits && strays.length === 0 ? ["nothing was found, but some checks can't be made"] : []),
+      ...(hasLimits && strays.length === 0 ? ["no defect was found, but some checks can't be made"] : []),
       ...(waiting.length > 0 ? [`a change waits for the restart of ${formatList(waiting)}`] : []),
     ],
   };

@@ -637,9 +637,8 @@ export const messageTable: readonly (KnownMessage | LogNotice)[] = [
   {
     pattern: /\.sh: (?:No such file|(?:command )?not found)|status[ =]127\b|bad interpreter/,
     severity: 'error',
-    cause: 'the start command names a script or program that does not exist',
-    advice:
-      'correct the path in the service or the image. It can still name the folder of an earlier version',
+    cause: 'a command names a script or program that does not exist',
+    advice: 'correct that path. In a service or an image, it can still name the folder of an earlier version',
     page: 'succession help checks program-missing',
   },
   // The shell.
