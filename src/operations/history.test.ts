@@ -31,6 +31,7 @@ const after = (steps: readonly Step[], options?: HistoryOptions): Promise<Histor
   read({ 'log.1': Object.values(logOf(Buffer.concat(recordsOf(steps))))[0] ?? '' }, options);
 const times = (count: number, steps: (index: number) => readonly Step[]): Step[] =>
   Array.from({ length: count }, (_, index) => steps(index)).flat();
+const ending = (first: number): Step[] => times(12, (index) => [['close', first + index]]);
 const textOf = (found: History): string => documentText(historyDocument(found, false), plainPalette);
 
 const busy = (from: number): Step[] =>
@@ -140,7 +141,6 @@ describe('lines', () => {
   });
 
   test('the text about one znode has only the events near its changes', async () => {
-    const ending = (first: number): Step[] => times(12, (index) => [['close', first + index]]);
     const steps: Step[] = [['set /a'], ...ending(20), ['set /b', 1, 600_000], ...ending(40)];
     const found = await after(steps, { path: '/a' });
     expect(textOf(found).match(/sessions expired/g)).toHaveLength(1);

@@ -144,7 +144,8 @@ export const askedAs: Readonly<Record<string, string>> = {
     'zoo.cfg tickTime syncLimit initLimit maxClientCnxns maxSessionTimeout snapCount many+connections log+level change+setting',
   'rolling-restart move-the-data-to-another-disk':
     'directory dataDir dataLogDir location separate dedicated SSD',
-  'rolling-restart raise-the-heap-or-change-a-java-option': 'Java JVM JDK JVMFLAGS GC jute maxbuffer more+heap',
+  'rolling-restart raise-the-heap-or-change-a-java-option':
+    'Java JVM JDK JVMFLAGS GC jute maxbuffer more+heap',
   upgrade: 'upgrade update bump version release downgrade older+version newer+version',
   'grow-a-standalone-server': 'convert one+three replicated+mode high+availability highly+available',
   'keep-clients-connected':

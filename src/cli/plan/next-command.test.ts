@@ -35,7 +35,10 @@ test('after a plan without a cluster it rehearses the same change', async () => 
 });
 
 test('a refusal that options lift has the whole command with them', () => {
-  const apply = new Command().command('apply').option('--rebuild <A>').parse(['--rebuild', 'zk1'], { from: 'user' });
+  const apply = new Command()
+    .command('apply')
+    .option('--rebuild <A>')
+    .parse(['--rebuild', 'zk1'], { from: 'user' });
   const offeredOptions = ['zk1', 'zk2'].map(giveUpOption);
   const problem = { kind: 'not-ready', failure: notReady([], ''), offeredOptions, message: '' } as const;
   const whole = expect.stringMatching(

@@ -6,7 +6,7 @@ import { stepVerb } from '../../planner/work/stage-work.js';
 import type { PauseWatch } from '../../time/pause-watch.js';
 import type { Failure } from '../contract/failure.js';
 import { type OfferedOption, optionWords } from '../contract/host-problem.js';
-import { offer, type OfferedCommand } from '../contract/next-command.js';
+import { offer } from '../contract/next-command.js';
 import { outputsOf } from '../contract/task.js';
 import type { RunEvent } from '../journal/events.js';
 import { nextStepId, type RunState } from '../journal/run-state.js';
@@ -122,17 +122,16 @@ async function performStep(
     seen: outcome.evidence,
     expected: `${what} succeeds`,
     next: [outcome.remedy],
-    ...(outcome.option && { commands: resumeCommands(state.run, outcome.option) }),
+    ...resumeCommands(state.run, outcome.option),
   };
   return { kind: 'failed', failure };
 }
 
-function resumeCommands(run: string, option: OfferedOption): readonly OfferedCommand[] {
+function resumeCommands(run: string, option: OfferedOption | undefined): Pick<Failure, 'commands'> {
+  if (option === undefined) return {};
   const plain = offer({ kind: 'resume', run }, 'continue');
-  return [
-    plain,
-    { purpose: option.purpose, command: `${plain.command} ${typedCommand(optionWords(option))}` },
-  ];
+  const command = `${plain.command} ${typedCommand(optionWords(option))}`;
+  return { commands: [plain, { purpose: option.purpose, command }] };
 }
 
 function reportOf(

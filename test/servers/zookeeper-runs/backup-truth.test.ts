@@ -122,9 +122,7 @@ test.for(cases(['3.8', '3.4.14'], ['3.6.4', '3.10.0']))(
     await endLoad();
     expect(saved).toMatchObject({ differing: [odd], fall: null });
     expect(saved.member).not.toBe(odd);
-    expect(saved.said).toMatch(
-      new RegExp(`${odd} has other data.*succession status --deep --cluster`, 's'),
-    );
+    expect(saved.said).toMatch(new RegExp(`${odd} has other data.*succession status --deep --cluster`, 's'));
 
     await lab.order('kill', other);
     const undecided = await lab.command('backup', join(lab.home, 'undecided.tar.gz'));
