@@ -127,7 +127,7 @@ export function stopFirstSentences(recovery: Recovery): readonly string[] {
 function applicationSentences({ applications }: Recovery): readonly string[] {
   return (
     applications?.flatMap((one) => applicationAdvice(one, 'recover').after) ?? [
-      'Some applications need further steps: see `succession help applications`.',
+      'Also read `succession help applications`.',
     ]
   );
 }

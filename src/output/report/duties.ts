@@ -45,7 +45,7 @@ function possibleDuties(report: RunReport): readonly (Duty | null)[] {
   ];
   if (purpose !== 'apply') return [...repairs, valuesNotInForce(report)];
   if (recovery !== undefined) {
-    const text = 'Restart the clients that cache data, hold locks or elect leaders';
+    const text = 'Restart the clients that cache, lock or elect leaders';
     const clients: Duty = { text, lines: clientDutySentences(report, recovery), tone: 'warn' };
     const lost = { text: `Keep ${formatList(recovery.gone)} off`, lines: [] };
     return [...repairs, recovery.gone.length === 0 ? null : lost, clients, boot(report)];
