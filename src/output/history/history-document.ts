@@ -45,7 +45,7 @@ export function historyDocument(history: History, hasDetails: boolean): Document
   const ofWrites = writes.map((one) => [timeOf(one.first.at), ...who(one.session), writesWords(one)]);
   const isCut =
     deletions.length < totals.deletions ||
-    (events === history.events && events.length < totals.events) ||
+    history.events.length < totals.events ||
     (changes === null ? writes.length < totals.writes : changes.length < totals.changes);
   return {
     title: `History of ${path}, from ${source}`,

@@ -63,15 +63,15 @@ function givenUpWords(kept: string, newest: string | null): string {
 const olderValues =
   'A znode can have an older value than a client has read, and sequence numbers can be given out again.';
 
+const oldValuesAct = 'Applications act on the old values, and undoing this recovery does not undo that.';
+
 /** What clients will see, one or two sentences each. */
 export function clientSentences(members: Members, recovery: Recovery): readonly string[] {
   return [
     sessionWords(recovery),
     `${olderValues} Restart clients that cache data, hold locks or elect leaders.`,
     ...(goesBack(recovery)
-      ? [
-          'Applications act on the old values, and undoing this recovery does not undo that. If you can, stop them first, and check their settings before they start.',
-        ]
+      ? [`${oldValuesAct} If you can, stop them first, and check their settings before they start.`]
       : []),
     ...particularSentences(members, recovery),
   ];
@@ -94,6 +94,7 @@ export function clientReasonSentences(recovery: Recovery): readonly string[] {
       ? 'A client learns only when it connects again that its session has ended.'
       : keptSessions,
     olderValues,
+    ...(goesBack(recovery) ? [`${oldValuesAct} Check their settings before they start.`] : []),
   ];
 }
 

@@ -107,7 +107,7 @@ export function openRunWords(open: OpenRun): string {
   const subject = `${open.isRecovery ? 'The recovery' : 'Run'} ${open.run}`;
   switch (open.state) {
     case 'running':
-      return `${subject} is in progress, and can stop a member for a while.${open.request === undefined ? '' : ` It has asked: ${open.request}`}`;
+      return `${subject} is in progress.${open.request === undefined ? '' : ` It has asked: ${open.request}`}`;
     case 'paused':
       return `${subject} is paused.`;
     case 'interrupted':

@@ -36,6 +36,7 @@ test('the stored restore that has ended the sessions opens, and the schemas of 0
   );
   const full = (await succession(home, 'show', '--details')).out;
   expect(full).toMatch(/recover --from-backup \S+ --from-disk zk1/);
+  expect(full.replaceAll(/\s+/g, ' ')).toContain('undoing this recovery does not undo that');
   expect(full.replaceAll(/\s+/g, ' ')).not.toMatch(/stop (?:all clients|them first)/i);
 
   expect([

@@ -187,6 +187,11 @@ test.each([
   expect(start).not.toContain('-Dname=zk1');
 });
 
+test('that start also gets the path with the directory filled in', () => {
+  const view = viewWith("paths: { configuration: '{directory}/zoo.cfg' }", 'zk1', commandLine, 'zk1');
+  expect(view?.commands.start).toMatch(/QuorumPeerMain \S*\/data\/zoo\.cfg/);
+});
+
 const ownPaths = (address: string) =>
   `hosts: [{ address: ${address}, paths: { configuration: /new/zoo.cfg, dataDirectory: /new/data } }]`;
 

@@ -174,7 +174,10 @@ else su -s /bin/sh ${name}
 fi`;
 }
 
-/** Like `quote`. Commands are templates, which would replace `{address}` in an option of the server. Only the path of `zoo.cfg` may be a template. */
+/**
+ * Like `quote`. Commands are templates, which would replace `{address}` in an option of the server. Do not use it for the path of
+ * `zoo.cfg`: in `/srv/{address}/zoo.cfg` from the cluster file, that replacement is wanted.
+ */
 function quoteBraces(...words: readonly string[]): string {
   return quote(...words).replaceAll('{', "{''");
 }

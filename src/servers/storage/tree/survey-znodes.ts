@@ -15,7 +15,8 @@ export async function surveyZnodes(
   { needed, damage }: Pick<DiskContent, 'needed' | 'damage'>,
   { ownNode, say }: Pick<ReadingOptions, 'say'> & { readonly ownNode?: string },
 ): Promise<Evidence<ZnodeSurvey>> {
-  // A running server writes during the reading, so its logs can seem short. Unproved files are valid, and its next start loads them.
+  // A running server writes during the reading, so its logs can seem short.
+  // With `unproved`, all files are valid, and the server would load just this tree. Example: no snapshot, and logs from epoch 2 on.
   if (damage !== null && damage.kind !== 'short' && damage.kind !== 'unproved')
     return { kind: 'unknown', reason: damage.reason };
   const sessions = new Map<bigint, SessionSize>();

@@ -41,6 +41,7 @@ export function certificatesTask(hosts: DcosHosts, order: CertificatesOrder): Ta
     check: async ({ signal }) => {
       const { problems, notes } = await compareMasters({ ...hosts, signal }, order);
       if (problems.length > 0) return { kind: 'to-do', evidence: inLines(problems) };
+      // The first note says what was compared. Further ones are remarks about Exhibitor's certificates.
       return { kind: 'done', evidence: notes, isRoutine: notes.length === 1 };
     },
     perform: (context) =>
