@@ -23,3 +23,16 @@ test('the heap of a member that was stopped is told, but not called a change in 
   });
   expect(effectTopics(report as ReportBody)).toMatchObject([{ text: 'Not confirmed' }]);
 });
+
+test.each([
+  [true, 'Not in force'],
+  [false, 'Not confirmed'],
+])('an option stays, and its removal was certain: %s', (isCertain, text) => {
+  const process = { options: { '-Da': '1' }, values: {}, pending: [], unread: [] };
+  const removal = { subject: 'option', name: '-Da', running: '1', asked: null, source: '/zk.sh', isCertain };
+  const records = [
+    { host: 'zk1', when: 'before', process: { ...process, pending: [removal] } },
+    { host: 'zk1', when: 'after', process },
+  ] as unknown as readonly ProcessRecord[];
+  expect(effectTopics(effectsIn(records) as ReportBody)).toMatchObject([{ text }]);
+});

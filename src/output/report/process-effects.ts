@@ -54,6 +54,10 @@ function effectsOn(
   const pending = new Map(
     [...(expected?.pending ?? []), ...(after?.pending ?? [])].map((one) => [one.name, one]),
   );
+  // Only a guess said that these go: no file that was read has them.
+  const kept = [...pending.values()].filter(
+    (change) => !change.isCertain && change.asked === null && effectOf(change, after) === 'unchanged',
+  );
   const valueOf = (name: string, change?: PendingChange): ValueReport => {
     const effect = change === undefined ? 'applied' : effectOf(change, after);
     return {
@@ -74,10 +78,15 @@ function effectsOn(
     .map((seen) => `before the restart: ${seen}`);
   return {
     values: [
-      ...[...pending].map(([name, change]) => valueOf(name, change)),
+      ...[...pending].flatMap(([name, change]) => (kept.includes(change) ? [] : valueOf(name, change))),
       ...others.map((name) => valueOf(name)),
     ],
-    notCompared: [...(first === null ? [stoppedWords(after)] : []), ...earlier, ...unread].map((seen) => ({
+    notCompared: [
+      ...(first === null ? [stoppedWords(after)] : []),
+      ...earlier,
+      ...unread,
+      ...kept.map(keptWords),
+    ].map((seen) => ({
       host,
       seen,
     })),
@@ -88,6 +97,10 @@ function effectsOn(
 function stoppedWords(after: ProcessComparison | null): string {
   const heap = valueIn(after, 'heap');
   return `the server was down before its start, so the run can’t tell what has changed${heap === null ? '' : `. It now has a heap of ${heap}`}`;
+}
+
+function keptWords({ name }: PendingChange): string {
+  return `the server still has ${titleOf(name)}, and the run has not found the file that sets it`;
 }
 
 function doubtWords({ name, asked, source }: PendingChange): string {

@@ -99,6 +99,19 @@ test.each([
   expect(changesOf(options, [['java.env', 'edited', text], zkEnv])).toBe(changes);
 });
 
+test.each([
+  ['exec "$ZK_HOME/bin/zkServer.sh" start-foreground', '-Djute.maxbuffer=9> -XX:+UseG1GC>?'],
+  ['. "$CONF/java.env"', '-Djute.maxbuffer=9> -XX:+UseG1GC>?'],
+  ['start) "$(dirname "$0")"/zk.sh start;;', '-Djute.maxbuffer=9>?'],
+  ['[ -r /etc/default/$NAME ] && . /etc/default/$NAME', '-Djute.maxbuffer=9>?'],
+])('an option that no file has is lost only if no script is unread: %s', (text, changes) => {
+  const files = [
+    ['/conf/java.env', 'unchanged', ''],
+    ['/service.sh', 'edited', text],
+  ] as const;
+  expect(changesOf('-Djute.maxbuffer=9 -XX:+UseG1GC', files)).toBe(changes);
+});
+
 test('a file that is older than the process asks for nothing, except against a heap that was passed on', () => {
   const files = [['java.env', 'unchanged', 'ZK_SERVER_HEAP=192\nUNUSED=-Da.b=c'], zkEnv] as const;
   expect(changesOf('-Xmx192m -Djute.maxbuffer=9', files)).toBe('');

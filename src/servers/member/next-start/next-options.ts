@@ -7,6 +7,7 @@ import { printed } from '../../host/run-script.js';
 import { invalidJavaOption } from './invalid-java-options.js';
 import { isSameOption, optionsInForce, optionValue } from './option-values.js';
 import {
+  callsUnreadScript,
   defaultHeaps,
   isReleaseScript,
   optionsIn,
@@ -238,14 +239,15 @@ function lostOptions(
   const edited = startFile.findLast(({ age }) => age === 'edited')?.path;
   const former = [...(definition?.former.values() ?? []), loadedUnit].join('\n');
   const source = definition?.source ?? edited ?? 'its unit';
+  const hasUnreadScripts = isInImage || callsUnreadScript(startFile);
   return [...optionsInForce(running).values()].flatMap((option): readonly OptionChange[] => {
     if (hasName(text, option)) return [];
     const change = { running: option, asked: null };
     if (former.includes(option) && !option.startsWith('-Xm')) return [{ ...change, source, isCertain: true }];
     const isOperators = writtenByOperators.test(option);
-    const counts = isOperators || (!isInImage && !addedByScripts.test(option));
+    const counts = isOperators || (!hasUnreadScripts && !addedByScripts.test(option));
     return edited !== undefined && counts
-      ? [{ ...change, source: edited, isCertain: isOperators && !isInImage }]
+      ? [{ ...change, source: edited, isCertain: isOperators && !hasUnreadScripts }]
       : [];
   });
 }

@@ -92,6 +92,25 @@ function withoutUnset(all: readonly Statement[], ofSystemd: readonly string[]): 
   });
 }
 
+/** Whether a line of the operator runs or includes a file that is none of these, for example through a variable. */
+export function callsUnreadScript(files: readonly StartFile[]): boolean {
+  const read = new Set(files.map(({ path }) => nameOf(path)));
+  return files
+    .filter((file) => !isReleaseScript(file))
+    .flatMap(({ text }) => text.replaceAll(/["']/g, '').split(/[\n;&|]/))
+    .flatMap((command) => {
+      const words = command.trim().split(/[\s=]+/);
+      return words.filter(
+        (word, index) => word.endsWith('.sh') || ['.', 'source'].includes(words[index - 1] ?? ''),
+      );
+    })
+    .some((path) => !read.has(nameOf(path)) && !isReleaseScript({ path: `/${path}` }));
+}
+
+function nameOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
 function isReadByShell({ path }: StartFile): boolean {
   return /(?:\bjava\.env|\.sh)$/.test(path);
 }
@@ -200,6 +219,6 @@ function withVariables(
 export const defaultHeaps: readonly string[] = ['-Xmx1000m', '-Xmx512M', '-Xms512M', '-Xmx256M'];
 
 /** Whether it is a script that ZooKeeper or Kafka ships. Operators edit these too. */
-export function isReleaseScript({ path }: StartFile): boolean {
+export function isReleaseScript({ path }: Pick<StartFile, 'path'>): boolean {
   return /\/(?:zkServer\.sh|zkEnv\.sh|kafka-run-class[^/]*|zookeeper-server-start[^/]*)$/.test(path);
 }

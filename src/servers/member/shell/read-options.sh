@@ -47,6 +47,15 @@ included_files() {
     s/^(exec .* |exec |command ?= ?|ExecStart=)(\/[^ ";]+\.sh)( .*)?$/\2/p'
 }
 
+# Prints the operator's scripts that these files name, if they start a server. Others can have the options of another program.
+called_scripts() {
+  lines_of_files | grep -oE '/[A-Za-z0-9/._+-]+' | grep -vE '/(zkServer|zookeeper-server-start)[^/]*$' | only_files |
+    while IFS= read -r script; do
+      [ "$(head -c 2 "$script")" = '#!' ] || continue
+      grep -lE 'QuorumPeerMain|(zkServer|zookeeper-server-start)[^ ]* +(start|[-/$"])' "$script"
+    done
+}
+
 # Prints the scripts of the release. Debian's zkEnv.sh is a link to its file `environment`.
 release_scripts() {
   case $process_words in *-Dzookeeper.log.file=* | *-Dkafka.logs.dir=* | */bin/../*) ;; *) return 0 ;; esac
@@ -60,6 +69,7 @@ release_scripts() {
 # Prints the files of the start, in about the order in which it reads them.
 option_files() {
   first=$(manager_files | only_files)
+  [ -n "$container_name" ] || first=$(printf '%s\n' "$first"; printf '%s\n' "$first" | called_scripts)
   {
     printf '%s\n' "$first"
     printf '%s\n' "$first" | included_files

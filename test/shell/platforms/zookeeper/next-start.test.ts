@@ -120,6 +120,17 @@ test('an environment file that the start script includes has the rules of the sh
   expect((await read()).next).toMatchObject({ changes: [{ asked: '-Xmx200m' }], javaFault: undefined });
 });
 
+test.each([
+  ['exec java -Xmx200m org.apache.zookeeper.server.quorum.QuorumPeerMain zoo.cfg', ['-Xmx200m']],
+  ['export JVMFLAGS=-Xmx200m\n"$HOME"/bin/zkServer.sh start', ['-Xmx200m']],
+  ['zkServer.sh status && java -Xmx200m -jar backup.jar', []],
+])('the start script calls a second script with %j', async (text, asked) => {
+  const { path, read, script } = unitWith('options', 'yes');
+  put(path('second'), `#!/bin/sh\n${text}\n`);
+  appendFileSync(script, `case $1 in start) running || { ${path('second')} start; };; esac\n`);
+  expect((await read()).next?.changes.map((change) => change.asked)).toEqual(asked);
+});
+
 test.each(['lib', 'jre/lib', 'conf'])('the security settings of its Java are in %s', async (folder) => {
   const { path, read } = member();
   put(path(`jdk/${folder}/security/java.security`), 'networkaddress.cache.ttl=-1\n');
