@@ -39,7 +39,9 @@ describe.skipIf(whyNoKubernetes() !== null)('the return of a pod is proved befor
     const zk = await install('quotas');
     const uids = await zk.uids();
     await zk.quota('limits.memory=10Gi');
-    expect(await zk.says(5, 'apply', '--restart', '--yes')).toContain('must specify limits.memory');
+    expect(await zk.says(5, 'apply', '--restart', '--new-pods', '--yes')).toContain(
+      'must specify limits.memory',
+    );
     await zk.quota('count/pods=4');
     expect(await zk.says(5, ...zk.recover)).toContain('count/pods=6');
 
@@ -51,7 +53,7 @@ describe.skipIf(whyNoKubernetes() !== null)('the return of a pod is proved befor
     expect(await zk.count('/before')).toEqual([20, 20, 20]);
 
     await zk.revoke('patch');
-    expect(await zk.says(0, 'plan', '--restart')).toContain('not proved');
+    expect(await zk.says(0, 'plan', '--restart', '--new-pods')).toContain('not proved');
     await zk.expectAsInstalled();
   });
 

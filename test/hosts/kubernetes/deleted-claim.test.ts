@@ -51,7 +51,7 @@ describe.skipIf(lacking !== null)(`a deleted claim${lacking === null ? '' : ` ($
     expect(expectStatus(await zk.run('status'), 0)).not.toContain('deleted-claim');
 
     zk.deleteClaimAt('"step-intent"');
-    expect(expectStatus(await zk.apply('--restart'), 4)).toContain('deleted-claim');
+    expect(expectStatus(await zk.apply('--restart', '--new-pods'), 4)).toContain('deleted-claim');
     await zk.saveClaim();
     expect(await zk.uids()).toEqual(uids);
     expectStatus(await zk.run('resume'), 0);

@@ -75,7 +75,7 @@ describe.skipIf(lacking !== null)(`a run on pods${lacking === null ? '' : ` (${l
     client.stdout?.on('data', (chunk: Buffer) => (said += chunk.toString()));
     await expect.poll(() => said, { timeout: 70_000 }).toContain('connected');
 
-    const stopped = expectStatus(await zk.run('apply', '--restart', pod, '--yes'), 4);
+    const stopped = expectStatus(await zk.run('apply', '--restart', pod, '--new-pods', '--yes'), 4);
 
     expect(stopped).toContain('1 of 1 client connection did not come back');
     const [, offered = ''] = /succession (resume \S+ --ignore clients)/.exec(stopped) ?? [];

@@ -42,7 +42,7 @@ describe.skipIf(lacking !== null)(`with a slow kubectl${lacking === null ? '' : 
     const zk = await installRelease(lab(), 'restart', 'restart');
     const before = Object.values(await zk.uids());
     zk.beforeKubectl('sleep 8');
-    expectStatus(await zk.run('apply', '--restart', '--yes'), 0);
+    expectStatus(await zk.run('apply', '--restart', '--new-pods', '--yes'), 0);
     expect(Object.values(await zk.uids()).filter((uid) => !before.includes(uid))).toHaveLength(3);
     await zk.remove();
   });
