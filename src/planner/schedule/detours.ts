@@ -35,7 +35,8 @@ export function safestSteps(search: DetourSearch, start: Moment): Steps | null {
 
 /**
  * A lenient order stops a voter while a member can't join. It wins if that saves a stalled election. Where no strict order
- * exists, a detour avoids it, and wins unless it has more outages.
+ * exists, a detour avoids it, and wins unless it has more outages or stalls. Otherwise it would undo the first step of a lenient
+ * order that has won, again and again.
  */
 function withoutStarts(search: DetourSearch, start: Moment): Steps | null {
   const strict = cheapestSteps(search, start, 'strict');
@@ -43,7 +44,8 @@ function withoutStarts(search: DetourSearch, start: Moment): Steps | null {
   const lenient = cheapestSteps(search, start, 'lenient');
   if (strict !== null) return stallsIn(lenient) < stallsIn(strict) ? lenient : strict;
   const detour = withOldLists(search, start);
-  return outagesIn(detour) <= outagesIn(lenient) ? detour : lenient;
+  const isWorse = outagesIn(detour) > outagesIn(lenient) || stallsIn(detour) > stallsIn(lenient);
+  return isWorse ? lenient : detour;
 }
 
 /**
