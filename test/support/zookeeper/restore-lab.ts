@@ -42,6 +42,8 @@ export const deletion = (path: string): MultiPart => ({ kind: 'delete', path, ve
 export async function restoreLab(version: string, settings: readonly string[] = []) {
   const lab = await losingLab(members, [], { version, tickMs: 1000 });
   if (settings.length > 0) {
+    // 3.4 need not write a snapshot. Logs alone that begin in a later epoch can't show that they are the whole history.
+    for (const member of members) await lab.on(member, syncServer);
     await lab.order('kill', ...members);
     for (const member of members)
       await appendFile(viewOf(lab.lab.cluster, member).configurationPath, `${settings.join('\n')}\n`);
