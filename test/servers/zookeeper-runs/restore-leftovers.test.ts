@@ -72,7 +72,7 @@ test(
     const resumed = await run(lab.home, 'resume');
     expect([resumed.status, resumed.out], resumed.err).toEqual([
       0,
-      expect.stringContaining('2 overwritten, 2 access lists set'),
+      expect.stringContaining('2 values overwritten, 2 access lists set'),
     ]);
     expect(await state()).toEqual(good);
 
