@@ -10,6 +10,8 @@ const mainJob = 'test/servers/zookeeper-runs/replace.test.ts';
 const alone = [
   'test/hosts/existing-ensembles/matrix.test.ts',
   'test/servers/conformance/*.test.ts',
+  'test/servers/zookeeper-runs/other-znodes.test.ts',
+  'test/servers/zookeeper-servers/same-znodes.test.ts',
   'test/servers/zookeeper-servers/write-probe.test.ts',
 ];
 /** It replaces a module, so other files must not have loaded that module before. */

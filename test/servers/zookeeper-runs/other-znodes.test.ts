@@ -48,7 +48,8 @@ async function restartWith(
       await create(`/folder-${folder}/0-leaf/deepest`);
     }
   });
-  load = await startLoad({ addresses: addresses() });
+  // The last check has 15 s for its walk, and the client would let a large tree outgrow that.
+  if (largeFolders === 0) load = await startLoad({ addresses: addresses() });
   const platform = zookeeperPlatform(place.lab.cluster, localTransport());
   const services = await Promise.all(members.map((member) => platform.observeService(member, never)));
   const follower = services.find(({ mode }) => mode === 'follower')?.address ?? expect.fail('no follower');
@@ -89,7 +90,6 @@ test('a difference that only the last check reaches ends the run with the status
   expect(end.status, end.err).toBe(7);
   expect(end.err).toContain(`data-differ on ${follower}`);
   expect(end.out).not.toContain('No write lost');
-  await load.stop();
   expect((await cli('status', '--deep')).status).toBe(5);
 });
 

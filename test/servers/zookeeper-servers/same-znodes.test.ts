@@ -59,6 +59,29 @@ async function leaderAfter(transactions: number): Promise<string> {
   return (await presentLeader())?.address ?? expect.fail('no leader');
 }
 
+/** The followers find its last proposals only after its end. */
+async function endWithOpenProposals(leader: string): Promise<void> {
+  const order = (what: 'pause' | 'continue') =>
+    Promise.all(
+      members.flatMap((one) => (one === leader ? [] : orderServer(place.lab.directory, what, one))),
+    );
+  await order('pause');
+  await orderServer(place.lab.directory, 'kill', leader);
+  await order('continue');
+  await restart(leader);
+}
+
+/** A follower that is 500 transactions behind gets the tree of the leader. So the leader waits until Java has started. */
+async function restartInTime(follower: string, leader: string): Promise<void> {
+  await orderServer(place.lab.directory, 'pause', leader);
+  await orderServer(place.lab.directory, 'kill', follower);
+  await orderServer(place.lab.directory, 'start', follower);
+  const port = async () => (await platform().observeService(follower, never)).port;
+  await expect.poll(port, { timeout: 60_000 }).toBe('open');
+  await orderServer(place.lab.directory, 'continue', leader);
+  expect(await waitServing(place.lab.cluster, members)).toEqual([]);
+}
+
 /** Creates and deletes the same znodes all the time, as locks do. */
 async function churn(connection: Connection, state: { readonly isOver: boolean }): Promise<void> {
   await makeNode(connection, '/locks');
@@ -108,11 +131,12 @@ test('what the end of a leader of 3.4.10 leaves is found under load, and no only
   place = await testLab(members, [], '3.4.10', 2000);
   load = await startLoad(clientPorts());
   let found: ReturnType<typeof differing> = [];
-  // About every second election leaves a tree behind its log (ZOOKEEPER-2845). A restart of that server shows it.
+  // A proposal without a commit leaves a tree behind its log (ZOOKEEPER-2845). A restart of that server shows it.
   for (let elections = 0; elections < 12 && found.length === 0; elections += 1) {
-    await restart(await leaderAfter(1000));
+    await endWithOpenProposals(await leaderAfter(1000));
     const leader = await leaderAfter(500);
-    for (const follower of members.filter((member) => member !== leader)) await restart(follower);
+    for (const follower of members.filter((member) => member !== leader))
+      await restartInTime(follower, leader);
     found = differing(await check('quick'));
   }
   const ledger = await load.stop();
