@@ -28,7 +28,7 @@ test('the plan names the znodes that an archive takes away, brings back and chan
   const archive = join(lab.home, 'zk.tar.gz');
   expect((await lab.command('backup', archive)).status).toBe(0);
   await lab.commit(
-    [setting('/config/topics/raised', 'retention.ms=-1'), setting('/config/topics/same', 'first')],
+    [setting('/config/topics/raised', 'segment.bytes=7'), setting('/config/topics/same', 'first')],
     ['/config/topics/later', '/brokers/topics/later', '/brokers/topics/later/0'].map((path) =>
       creation(path),
     ),
@@ -39,7 +39,7 @@ test('the plan names the znodes that an archive takes away, brings back and chan
   const before = await lab.asApp(treeOn);
   const { out } = await lab.command('recover', '--from-file', archive, '--dry-run');
   const rows = [...out.matchAll(/^ +(\d+) +(\d+) +(\d+) +(\S.*)$/gm)].map(([, ...cells]) => cells.join(' '));
-  expect(out).not.toContain('retention.ms');
+  expect(out).not.toContain('segment.bytes');
   expect(rows.slice(0, -1), out).toEqual([
     '2 0 0 /brokers/topics/later',
     '0 0 1 /config/topics/closed',

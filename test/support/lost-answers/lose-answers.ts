@@ -35,6 +35,7 @@ async function buildProgram(outfile: string): Promise<void> {
     entryPoints: [join(import.meta.dirname, 'program.ts')],
     outfile,
     bundle: true,
+    external: ['kerberos'],
     platform: 'node',
     format: 'esm',
     banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url);" },
