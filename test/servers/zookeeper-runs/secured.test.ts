@@ -84,10 +84,10 @@ test('status works with our certificate', async () => {
   cluster = { ...cluster, security };
   await writeFile(lab.lab.clusterFile, renderClusterFile(cluster));
   expect(await waitServing(cluster, members)).toEqual([]);
-  // On a busy machine, the first answers of an admin server come too late.
-  await expect
-    .poll(status, { timeout: 120_000 })
-    .toMatchObject({ status: 0, out: expect.not.stringContaining('Fewer checks') as string });
+  expect(await status()).toMatchObject({
+    status: 0,
+    out: expect.not.stringContaining('Fewer checks') as string,
+  });
 });
 
 test('the lock needs a user that can create nodes, or a node of its own', async () => {
