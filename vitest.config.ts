@@ -11,6 +11,7 @@ const alone = [
   'test/hosts/existing-ensembles/matrix.test.ts',
   'test/servers/conformance/*.test.ts',
   'test/servers/zookeeper-runs/other-znodes.test.ts',
+  'test/servers/zookeeper-runs/secured.test.ts',
   'test/servers/zookeeper-servers/same-znodes.test.ts',
   'test/servers/zookeeper-servers/write-probe.test.ts',
 ];
