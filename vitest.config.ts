@@ -44,14 +44,17 @@ const light = { ...common, isolate: false, testTimeout: 60_000, hookTimeout: 60_
 const plugins = [plainExports];
 const real = { ...common, testTimeout: 1_200_000, hookTimeout: 900_000 };
 const withLab = { globalSetup: 'scripts/build-lab.mjs' };
-/** Real servers mostly wait for elections and boots. They start after the light tiers, which need the whole processor. */
-const waiting = {
-  ...real,
-  ...withLab,
-  exclude: [mainJob, ...alone],
-  maxWorkers: availableParallelism() + 1,
-  sequence: { groupOrder: 1 },
-};
+/** The short runs mostly wait for elections and boots. They start after the light tiers, which need the whole processor. */
+const short = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };
+/** Long runs write under load. On hosts, one of them can fill two cores: two at once then take twice as long. */
+const long = (coresEach: number, groupOrder: number): typeof short => ({
+  maxWorkers: Math.ceil(availableParallelism() / coresEach),
+  sequence: { groupOrder },
+});
+const hasLong = process.env['SUCCESSION_TEST_LONG'] !== undefined;
+const shared = { ...real, ...withLab, exclude: [mainJob, ...alone] };
+const onServers = { ...shared, ...(hasLong ? long(1, 1) : short) };
+const onHosts = { ...shared, ...(hasLong ? long(2, 2) : short) };
 
 /** Each backup reads the zeros at the end of a log, by default 64 MB. The tier `servers` has 1 MB. */
 const smallLogs = { JAVA_TOOL_OPTIONS: '-Dzookeeper.preAllocSize=1024' };
@@ -71,8 +74,8 @@ export default defineConfig({
       },
       { plugins, test: { ...light, name: 'model-isolated', include: [mocking], isolate: true } },
       { plugins, test: { ...light, name: 'shell', include: ['{test/shell,tools}/**/*.test.ts'] } },
-      { test: { ...waiting, name: 'servers', env: smallLogs, include: ['test/servers/**/*.test.ts'] } },
-      { test: { ...waiting, name: 'hosts', include: ['test/hosts/**/*.test.ts'] } },
+      { test: { ...onServers, name: 'servers', env: smallLogs, include: ['test/servers/**/*.test.ts'] } },
+      { test: { ...onHosts, name: 'hosts', include: ['test/hosts/**/*.test.ts'] } },
       { test: { ...real, ...withLab, name: 'alone', include: alone, fileParallelism: false } },
     ],
   },

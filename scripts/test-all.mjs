@@ -100,9 +100,10 @@ async function runItems(open, call) {
     stamp: call.stamp,
     ...(Number.isFinite(call.lastBeginMs) && { lastBeginMs: call.lastBeginMs }),
   };
+  const env = { ...process.env, SUCCESSION_TEST_LONG: '1' };
   const [run] = await Promise.all([
     files.length > 0 && mayBegin(call)
-      ? runVitest(['--tags-filter', '!sweep', ...files], call.log, { timeOver, limits })
+      ? runVitest(['--tags-filter', '!sweep', ...files], call.log, { timeOver, limits, env })
       : null,
     recordChecks(
       checks.filter((check) => check !== types),
