@@ -29,12 +29,9 @@ function factsIn(file: string): string {
     .replaceAll(/^# +account: .*\n/gm, '');
 }
 
-/**
- * In a crash loop, the file names only the members that have a process at that moment, if there are some. A process can also end
- * before its open jars are read. The version of another member must still be there.
- */
+/** In a crash loop, the file names only the members that have a process at that moment, if there are some. */
 function linesOf(facts: string): ReadonlySet<string> {
-  return new Set(facts.split('\n').filter((line) => !/^# (?:Found| +version: unknown$)/.test(line)));
+  return new Set(facts.split('\n').filter((line) => !line.startsWith('# Found')));
 }
 
 async function initWithoutServers(manager: ServiceManager): Promise<void> {
