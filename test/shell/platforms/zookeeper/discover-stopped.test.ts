@@ -186,6 +186,28 @@ test.each([
   });
 });
 
+describe('a container that is removed between two questions', () => {
+  const docker = `case "$*" in *.Args*) echo 'Error: No such container' >&2; exit 1 ;; esac\n${engine}`;
+  const removed = {
+    ...dockerd,
+    ...container('zk', { line: '/zk|no|host||/conf=@/srv/conf|/data=@/volumes/zk' }),
+    '/srv/conf/zoo.cfg': `dataDir=/data\n${list}`,
+  };
+
+  test('is known from the command of its unit', async () => {
+    const unit = runUnit('-v @/srv/conf:/conf -v zk:/data');
+    expect(await readingOf({ ...removed, ...unit }, { docker })).toMatchObject({
+      ...inContainer,
+      version: '3.8.4',
+      by: 'the systemd unit zk.service',
+    });
+  });
+
+  test('is not described without a unit', async () => {
+    expect((await readingOf(removed, { docker })).missing).toMatch(/no service or container/);
+  });
+});
+
 describe('beside a stopped container', () => {
   const stopped = { ...dockerd, ...container('zk') };
   const unit = { ...systemd, ...release, '/etc/systemd/system/zk.service': `ExecStart=${start}\n` };

@@ -48,11 +48,14 @@ planned_container() {
 }
 
 # read_container ENGINE ID
-# Sets the shared variables from the engine. Fails if it has no such container.
+# Sets the shared variables from the engine. Fails if it has no such container. In a crash loop, `docker run --rm` can
+# remove it between the two questions.
 read_container() {
   stopped_container=$(echo "$2" | container_of -)
   [ -n "$stopped_container" ] || return 1
-  container_words=$("$1" container inspect -f '{{.Config.Image}} {{.Config.WorkingDir}}{{println}}{{range .Args}}{{println .}}{{end}}{{range .Config.Env}}{{println .}}{{end}}' "$2")
+  inspected=$("$1" container inspect -f '{{.Config.Image}} {{.Config.WorkingDir}}{{println}}{{range .Args}}{{println .}}{{end}}{{range .Config.Env}}{{println .}}{{end}}' "$2" 2>/dev/null) ||
+    return 1
+  container_words=$inspected
   container_image=$(printf '%s\n' "$container_words" | head -n 1)
 }
 
