@@ -56,7 +56,8 @@ test.skipIf(whyNoHosts() !== null)(
     const end = await lab.cli(...rebuild, '--give-up-disk', survivor, '-o', 'json');
     expect(end.status, end.err).toBe(0);
 
-    const [kept] = reportSchema.parse(JSON.parse(end.out)).keptDisks ?? [];
+    const rebuilt = reportSchema.parse(JSON.parse(end.out));
+    const [kept] = rebuilt.keptDisks ?? [];
     expect(kept).toMatchObject({ host: survivor, history: 'other' });
     expect(await checksums(`${kept?.folder} ${kept?.logFolder}`)).toEqual(expect.arrayContaining(before));
 
@@ -67,8 +68,13 @@ test.skipIf(whyNoHosts() !== null)(
     });
 
     const { backups } = backupListSchema.parse(JSON.parse((await lab.cli('backups', '-o', 'json')).out));
-    expect(backups.map(({ host }) => host).toSorted()).toEqual([...masters, survivor].toSorted());
-    // Each has the logs of Mesos too.
+    const hostsWith = (name: string | undefined) =>
+      backups.flatMap((backup) => (backup.name === name ? [backup.host] : [])).toSorted();
+    expect(hostsWith(rebuilt.run)).toEqual(reverted);
+    expect(hostsWith(kept?.name)).toEqual([survivor]);
+    expect(hostsWith(finishedReport(back).run)).toEqual(masters);
+    expect(backups).toHaveLength(6);
+    // Each has another history, or the logs of Mesos too.
     expect(backups.filter(({ inEnsemble }) => inEnsemble === 'yes')).toEqual([]);
     const files = async () =>
       (await lab.on(survivor, 'find /var/lib/dcos/succession-backup | sort')).split('\n');
