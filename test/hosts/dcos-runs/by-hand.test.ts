@@ -346,7 +346,13 @@ describe.skipIf(whyNoHosts() !== null)('a firewall between the agents and the ne
       await close('input', `${fromAgents} reject with tcp reset`);
       const next = indexOf('install_master') + 1;
       await follow(lines.slice(0, next), to);
-      // The oldest candidate leads.
+      // The oldest candidate leads. The installation ends before Mesos starts.
+      await expect
+        .poll(() => lab.on(added, 'journalctl -q --no-pager -u dcos-mesos-master'), {
+          timeout: 180_000,
+          interval: 1000,
+        })
+        .toContain('has entered the contest for leadership');
       for (const master of to.filter((host) => host !== added))
         await lab.on(master, 'systemctl restart dcos-mesos-master');
       await expect.poll(mesosLeader, { timeout: 120_000 }).toBe(added);
