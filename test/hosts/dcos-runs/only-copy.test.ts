@@ -6,7 +6,7 @@ import { backupListSchema } from '../../../src/output/recovery/backup-list.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { whyNoHosts } from '../../../tools/dcos-lab/lab/requirements.js';
 import { dcosLab } from '../../support/dcos-lab/dcos-lab.js';
-import { confirmed, finishedReport } from '../../support/dcos-lab/lost-masters.js';
+import { confirmed, finishedReport, patiently, zkCli } from '../../support/dcos-lab/lost-masters.js';
 
 const masters = ['172.31.16.60', '172.31.18.152', '172.31.29.145'] as const;
 const [survivor, ...reverted] = masters;
@@ -49,6 +49,8 @@ test.skipIf(whyNoHosts() !== null)(
     await expect
       .poll(async () => (await lab.cli('status')).out, { timeout: 180_000, interval: 3000 })
       .toContain('Defect (newer-data)');
+    // The recovery will give this write up. Sessions alone would not count as a loss.
+    await expect.poll(() => zkCli(lab, reverted[0], 'create /later x'), patiently).toMatch(/Created|exists/);
 
     const rebuild = ['apply', '--rebuild', survivor, '--yes', '--confirm', 'test', '--ignore', 'audit'];
     const refused = await lab.cli(...rebuild);
