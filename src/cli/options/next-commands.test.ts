@@ -31,7 +31,6 @@ const examples: { readonly [Kind in NextCommand['kind']]: NextCommand & { readon
   recover: { kind: 'recover', lost },
   'try-recovery': { kind: 'try-recovery', lost },
   'recover-from-disk': { kind: 'recover-from-disk', host: 'zk1' },
-  backup: { kind: 'backup' },
   backups: { kind: 'backups' },
   'delete-backup': { kind: 'delete-backup', name: run, host: 'zk1' },
   'restore-archive': { kind: 'restore-archive' },

@@ -21,7 +21,7 @@ export type NextCommand =
     }
   | { readonly kind: 'abandon' | 'approve' | 'watch' | 'show'; readonly run: string }
   | { readonly kind: 'status'; readonly isDeep?: true }
-  | { readonly kind: 'agents' | 'backup' | 'restore-archive' }
+  | { readonly kind: 'agents' | 'restore-archive' }
   | { readonly kind: 'backups'; readonly host?: Address }
   | { readonly kind: 'delete-backup'; readonly name: string; readonly host?: Address }
   | { readonly kind: 'explain'; readonly code: string }
@@ -114,8 +114,6 @@ function wordsOf(next: NextCommand): readonly string[] {
     case 'recover':
     case 'try-recovery':
       return ['recover', ...replacements(next.lost)];
-    case 'backup':
-      return ['backup FILE'];
     case 'backups':
       return ['backups', ...optional('--on', next.host)];
     case 'delete-backup':

@@ -55,18 +55,24 @@ describe.skipIf(whyNoHosts() !== null)('config.yaml has the new master already',
     expect((await lab.cli('plan', ...change, '--cluster', file)).err).toContain('edited config.yaml');
   });
 
-  test('the plan accepts the file, counts the agents, and names a backup that works', async () => {
+  test('the plan accepts the file, counts the agents, and names the backup of the run', async () => {
     const copy = join(lab.home, 'config.yaml');
     writeFileSync(copy, edited);
     expect((await lab.cli('plan', '--configuration', copy)).err).toContain(change.join(' '));
     const plan = await lab.cli('plan', ...change, '--configuration', copy);
     expect(plan.status, plan.err).toBe(0);
     expect(plan.out).toContain('Agents: one restarts.');
-    const [, printed = ''] = /succession (backup FILE.*)/.exec(plan.out) ?? [];
-    const backup = await lab.cli(...printed.replace('FILE', join(lab.home, 'saved.tar.gz')).split(' '));
-    expect(backup.status, backup.err).toBe(0);
+    const details = await lab.cli('plan', ...change, '--configuration', copy, '--details');
+    expect(details.out.replaceAll(/\s+/g, ' ')).toContain(
+      `backup copy ${config}, and ZooKeeper's data on 3 masters`,
+    );
     // Without --yes and a terminal, apply ends at its question.
-    expect((await lab.cli('apply', ...change)).err).toContain(printed);
+    expect((await lab.cli('apply', ...change)).err).toContain('Agents: one restarts.');
+  });
+
+  test('backup accepts the file', async () => {
+    const backup = await lab.cli('backup', join(lab.home, 'saved.tar.gz'), '--cluster', lab.clusterFile);
+    expect(backup.status, backup.err).toBe(0);
   });
 
   test('a rollback leaves the running masters in the file, and the edit in a copy', async () => {

@@ -186,7 +186,6 @@ const offeredAfter: Readonly<Record<NextCommand['kind'], ((desk: Desk) => Promis
     typed: "offeredIn(stopped.err, 'apply --upgrade-to')",
   },
   agents: { file: 'hosts/dcos-runs/replace.test.ts', typed: "offeredIn(left.out, 'agents')" },
-  backup: { file: 'hosts/dcos-runs/edited-config.test.ts', typed: '/succession (backup FILE.*)/' },
   replicas: { file: 'hosts/kubernetes/resize.test.ts', typed: '`succession apply --replicas ${end}`' },
 };
 
