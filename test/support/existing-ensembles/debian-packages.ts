@@ -19,8 +19,9 @@ export async function debianPackages(
   const cache = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'succession');
   const here = join(cache, 'debian-packages');
   const missing = packages.filter((name) => !existsSync(join(here, name)));
-  if (missing.length === 0) return { here, there };
+  // Also without packages: a host does not boot if a shared folder is missing.
   await mkdir(here, { recursive: true });
+  if (missing.length === 0) return { here, there };
   const work = await mkdtemp(join(cache, '.debian-packages-'));
   const download = (): Promise<unknown> => execute('apt-get', ['download', ...missing], { cwd: work });
   // Without lists of packages, apt finds none.
