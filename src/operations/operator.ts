@@ -59,6 +59,8 @@ export interface AnnotatedPlan {
   readonly offeredOptions?: readonly OfferedOption[];
   /** The commands that bring back the disks which the run will keep, and that free their space. */
   readonly laterCommands?: readonly OfferedCommand[];
+  /** The command that saves ZooKeeper's data. Absent without a cluster, or if the run saves them itself. */
+  readonly backup?: OfferedCommand;
   /** DC/OS: how many agents an update of the agents restarts. Absent if they were not read. */
   readonly agentCount?: number;
 }
