@@ -3,6 +3,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { ActionContext } from '../../src/engine/contract/platform.js';
 import { hostDirectory } from '../../src/lab/processes/lab-files.js';
 import { type Lab, waitServing } from '../../src/lab/processes/lab.js';
 import { type Address, addressesIn, type Ensemble, ensembleOf } from '../../src/model/ensemble.js';
@@ -39,8 +40,13 @@ interface Way {
 const stopped = { from: three, to: members(1, 2), idPolicy: 'explicit', leader: 'zk3' } as const;
 
 const ways: readonly Way[] = [
-  { scenario: { ...stopped, name: 'plain stop' }, work: () => stopLeader({ isInUse: false }) },
-  { scenario: { ...stopped, name: 'stop by succession' }, work: () => stopLeader({ isInUse: true }) },
+  { scenario: { ...stopped, name: 'plain stop' }, work: () => stopLeader(false) },
+  {
+    scenario: { ...stopped, name: 'stop by succession' },
+    // Where a run holds the former leader, its stop leaves the connections of the followers open.
+    work: ({ version }) =>
+      stopLeader(true, needsRemedy([version], 'hold') ? () => Promise.resolve(null) : undefined),
+  },
   {
     // A whole run: the addition before it decides where the clients are.
     scenario: { ...stopped, name: 'reconfiguration', to: members(1, 2, 4), reconfig: true },
@@ -98,14 +104,14 @@ export async function compareElections(options: BenchOptions): Promise<void> {
   );
 }
 
-function stopLeader(use: { readonly isInUse: boolean }): Work {
+function stopLeader(isInUse: boolean, awaitSuccessor?: ActionContext['awaitSuccessor']): Work {
   return async (lab, writeProbe) => {
     await writeProbe.start(addressesIn(three));
     await sleep(warmMs);
     const platform = zookeeperPlatform(lab.cluster, localTransport());
     const outcome = await platform.perform(
-      { kind: 'stop', address: stopped.leader, ...use },
-      { id: 'bench', outputs: {}, signal },
+      { kind: 'stop', address: stopped.leader, isInUse },
+      { id: 'bench', outputs: {}, signal, awaitSuccessor },
     );
     invariant(outcome.kind === 'done', `the leader stops: ${JSON.stringify(outcome)}`);
     await waitServing(lab.cluster, addressesIn(stopped.to));
