@@ -1,6 +1,7 @@
 // What applications see: sessions of kazoo and Curator write while the same change is made by hand, by Ansible and by `succession`.
 //
-// npm run bench:clients [-- --tree small,large] [--change restart,replace] [--by hand,ansible,succession] [--rounds 3] [--keep]
+// npm run bench:clients [-- --tree small,large] [--change restart,replace] [--by hand,ansible,succession] [--rounds 3]
+//   [--zookeeper 3.8.6] [--keep]
 //
 // All runs of one size use the same lab, one after the other. `--keep` leaves the folder with the logs of the servers and the runs.
 
