@@ -12,7 +12,7 @@ export interface Pairing {
   readonly recorded: readonly RealOutcome[];
 }
 
-/** Scenarios that show a known difference, or a rule of one version family (mutants.test.ts). */
+/** Scenarios that show a known difference or a rule of one version family (mutants.test.ts), or that meet a bug of one version. */
 const fitting: Readonly<Record<string, Pairing['version']['exact']>> = {
   'e5a-id1-second-failure': '3.4.14',
   'staying-unknown-voter': '3.4.14',
@@ -21,6 +21,8 @@ const fitting: Readonly<Record<string, Pairing['version']['exact']>> = {
   'matrix-id2-leader4': '3.4.8',
   'three-id1': '3.8.0',
   'replace-leader-first': '3.8.0',
+  // B and the outdated C are an exact quorum while A starts. On 3.8.0 that can lose writes, and the model lacks this loss (M.8).
+  'staying-hold-back-leader-first': '3.9.5',
 };
 
 /** For each scenario, all its versions. The model treats 3.5.9 as it treats 3.8 and 3.9, so 3.5.9 only runs seeds. */
