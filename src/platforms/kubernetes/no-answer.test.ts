@@ -16,6 +16,7 @@ import { valueOf } from '../../operations/problem.js';
 import { timeIsOver } from '../../time/limit.js';
 import { findSet } from './discover/find-set.js';
 import { checkRebuild } from './examine/check-steps.js';
+import { newPodNeeds } from './observe/new-pod-need.js';
 import { checkClaims } from './actions/deleted-claims.js';
 import { leftoverClaims } from './observe/pod-findings.js';
 import { setObstacles } from './observe/set-obstacles.js';
@@ -53,6 +54,19 @@ test.each([
 ])('%s is the finding for an exec that does: %s', async (code, exec) => {
   kubectlWith(exec);
   expect(await obstacles(never)).toMatchObject([{ code, effect: 'no-run' }]);
+});
+
+test.each([
+  ['TLS handshake timeout', timeout],
+  ['no Role', forbidden],
+  ['has no /bin/sh', failing('stat /bin/sh: no such file or directory')],
+])('whether a restart can keep a pod is not known after "%s"', async (words, exec) => {
+  kubectlWith(exec);
+  const hosts = { ...setHosts(valueOf(await findSet(storedSet(), '', never))), signal: never };
+  expect((await newPodNeeds(hosts, viewOf(), ['zk-0'])).get('zk-0')).toEqual({
+    kind: 'unanswered',
+    reason: expect.stringContaining(words) as unknown,
+  });
 });
 
 test('pods that are not read in time have timed out', async () => {

@@ -4,7 +4,7 @@ import * as z from 'zod';
 import type { Address } from '../../../model/ensemble.js';
 import { oneLine } from '../../../model/visible.js';
 import { shellFile } from '../../../remote/shell-file.js';
-import { knownServer } from '../../../servers/host/cluster-spec.js';
+import { serverView } from '../../../servers/host/cluster-spec.js';
 import { type HostClient, printed, readServer } from '../../../servers/host/run-script.js';
 import { hostScript } from '../../../servers/member/host-script.js';
 import { type ApiAnswer, apiPath, askApi } from '../api/kubectl.js';
@@ -109,14 +109,18 @@ export async function containerNeed(
   pod: Pod,
 ): Promise<NewPodNeed | null> {
   if (hasHold(pod)) return { kind: 'container', reason: 'a run has given the pod a finalizer' };
-  const server = knownServer(hosts.cluster, address);
+  const server = serverView(hosts.cluster, address);
+  if (server === undefined) return unreadProcesses(hosts.found.unread ?? 'its server has only just started');
   const answer = await readServer(hosts, server, hostScript(server, endsContainer({})), answerSchema);
-  if (answer.kind === 'unknown')
-    return { kind: 'unanswered', reason: `its processes were not read: ${answer.reason}` };
+  if (answer.kind === 'unknown') return unreadProcesses(answer.reason);
   if (!answer.mayKill)
     return { kind: 'container', reason: 'a command in its container may not end the server' };
   const [keeper] = answer.keeper;
   return keeper === undefined
     ? null
     : { kind: 'container', reason: `${oneLine(keeper)} could keep its container running without the server` };
+}
+
+function unreadProcesses(reason: string): NewPodNeed {
+  return { kind: 'unanswered', reason: `its processes were not read: ${reason}` };
 }
