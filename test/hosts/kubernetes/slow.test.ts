@@ -1,7 +1,7 @@
 // Each call of `kubectl` begins 8 s late. The tests mostly wait, so they run side by side.
 // @module-tag sweep
 
-import { describe, expect, test } from 'vitest';
+import { describe, test } from 'vitest';
 import { whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
 import { expectStatus, installRelease, labOfFile, soon } from '../../support/kubernetes-release.js';
 
@@ -11,7 +11,7 @@ const slowly = { concurrent: true, timeout: 3_000_000 };
 describe.skipIf(lacking !== null)(`with a slow kubectl${lacking === null ? '' : ` (${lacking})`}`, () => {
   const lab = labOfFile();
 
-  test('init and status report what they do with a quick one', slowly, async () => {
+  test('init and status report what they do with a quick one', slowly, async ({ expect }) => {
     const zk = await installRelease(lab(), 'reads', 'status');
     const usual = await zk.findings();
     zk.beforeKubectl('sleep 8');
@@ -26,7 +26,7 @@ describe.skipIf(lacking !== null)(`with a slow kubectl${lacking === null ? '' : 
     expect(status.checks?.findings.map(({ code }) => code)).toEqual(usual.map(({ code }) => code));
   });
 
-  test('an exec that never answers is a timeout, and no run begins', slowly, async () => {
+  test('an exec that never answers is a timeout, and no run begins', slowly, async ({ expect }) => {
     const zk = await installRelease(lab(), 'silent', 'restart');
     zk.beforeKubectl('case " $* " in *" exec "*) sleep 600 ;; esac');
     const [status, apply] = await Promise.all([zk.status(), zk.run('apply', '--restart', '--yes')]);
@@ -38,7 +38,7 @@ describe.skipIf(lacking !== null)(`with a slow kubectl${lacking === null ? '' : 
     }
   });
 
-  test('all members restart', slowly, async () => {
+  test('all members restart', slowly, async ({ expect }) => {
     const zk = await installRelease(lab(), 'restart', 'restart');
     const before = Object.values(await zk.uids());
     zk.beforeKubectl('sleep 8');
@@ -47,7 +47,7 @@ describe.skipIf(lacking !== null)(`with a slow kubectl${lacking === null ? '' : 
     await zk.remove();
   });
 
-  test('two crashing members are recovered', slowly, async () => {
+  test('two crashing members are recovered', slowly, async ({ expect }) => {
     const zk = await installRelease(lab(), 'recover', 'rebuild');
     const { cluster } = await zk.status();
     await zk.write('/before', 20);
