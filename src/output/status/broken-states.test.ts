@@ -8,6 +8,7 @@ import {
   unchecked,
 } from '../../engine/contract/member-checks.js';
 import { rebuildOf, spell } from '../../engine/contract/next-command.js';
+import { unreadFinding } from '../../engine/contract/verdict.js';
 import { documentText } from '../text/document-text.js';
 import { plainPalette } from '../text/palette.js';
 import { corrections, instructionsText } from './failure-text.js';
@@ -45,6 +46,14 @@ test('with two of three hosts off, the first lines say that no quorum answers', 
     statusOf([member(1, off), member(2, off), member(3, {})], { ...leaderless, writes: 'unknown' }),
   );
   expect(text).toMatch(/^west: no quorum answers\nNo quorum can be seen: .* zk1 and zk2 do not answer/);
+});
+
+test('a deep check does not claim the files of a member that serves, but was not read', () => {
+  const scopeOf = (first: MemberStatus, ...findings: MemberFinding[]) =>
+    textOf(statusOf([first, follower, leader], { checks: { ...checksOf(...findings), isDeep: true } }));
+  const unread = member(1, { mode: 'follower', running: null, noAnswer: 'no shell' });
+  expect(scopeOf(unread, unreadFinding('zk1', 'no shell'))).toContain('has data, except as noted above.');
+  expect(scopeOf(member(1, { mode: 'follower' }))).toContain('has data.');
 });
 
 test('if no host answers, nothing is said about the quorum', () => {

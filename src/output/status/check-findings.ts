@@ -72,7 +72,7 @@ const withOwnRemedy: readonly MemberFinding['code'][] = [
 export function findingBlocks(
   checks: MemberChecks,
   details: boolean,
-  scope: readonly string[] = details || !isUsualScope(checks) ? [scopeSentence(checks)] : [],
+  scope: readonly string[],
 ): readonly Block[] {
   const groups = new Map<string, MemberFinding[]>();
   for (const [index, finding] of unreadFirst(checks.findings).entries()) {
@@ -138,6 +138,11 @@ export function comparisonSentences({
     case 'nothing':
       return 'The data of the members were not compared.';
   }
+}
+
+/** What was read, unless that goes without saying. `checks` must have all findings, also those that are not shown. */
+export function scopeSentences(checks: MemberChecks, details: boolean): readonly string[] {
+  return details || !isUsualScope(checks) ? [scopeSentence(checks)] : [];
 }
 
 function isUsualScope({ dataCompared, isDeep }: MemberChecks): boolean {

@@ -32,6 +32,7 @@ import type { MemberChecks, MemberFinding } from '../../engine/contract/member-c
 import {
   comparisonSentences,
   findingBlocks,
+  scopeSentences,
   weakMembers,
   weaknessNotes,
   unreadMembers,
@@ -274,7 +275,7 @@ function checkBlocks(status: ClusterStatus, details: boolean): readonly Block[] 
   const { checks, portsOnly } = status;
   if (checks === undefined) return [];
   return portsOnly === undefined
-    ? findingBlocks(withoutSilent(status, checks), details)
+    ? findingBlocks(withoutSilent(status, checks), details, scopeSentences(checks, details))
     : [...findingBlocks(checks, details, [comparisonSentences(checks)]), list([notReadWords(status)])];
 }
 
