@@ -95,7 +95,7 @@ async function describeEnsemble(
   context.say(`${options.outputFile}: ${summary[0] ?? ''}`, ...summary.slice(1));
   const cluster = open(options.outputFile);
   // An `init` during an outage must not replace what an earlier one has found.
-  if (isRunning) await keepForOutage(context, cluster);
+  if (isRunning) await keepForOutage(context, cluster, 'the key `commands` in the cluster file');
   if (!isWorking(await showStatus(context, options.outputFile))) return exitStatus.notAsExpected;
   const file = options.outputFile === usualClusterFile ? '' : options.outputFile;
   context.say(
@@ -112,9 +112,10 @@ async function describeStatefulSet(
   name: string,
   options: InitOptions,
 ): Promise<ExitStatus> {
-  const { text, summary } = await kubernetesStarter(name, options);
+  const { text, summary, cluster, isRunning } = await kubernetesStarter(name, options);
   await writeNew(options.outputFile, text);
   context.say(`${options.outputFile}: ${summary}`);
+  if (isRunning) await keepForOutage(context, cluster, 'a moment at which a container runs');
   const file = options.outputFile === usualClusterFile ? '' : options.outputFile;
   const found = await showStatus(context, options.outputFile);
   if (!isWorking(found)) return exitStatus.notAsExpected;
@@ -133,15 +134,15 @@ async function showStatus(context: CommandContext, file: string): Promise<Cluste
   return outcome.status;
 }
 
-/** The cluster file is written, so a state folder that can't be written is no reason to fail. */
-async function keepForOutage(context: CommandContext, cluster: LiveCluster): Promise<void> {
+/** The cluster file is written, so a state folder that can't be written is no reason to fail. `need`: what replaces the copy. */
+async function keepForOutage(context: CommandContext, cluster: LiveCluster, need: string): Promise<void> {
   try {
     await keepCompleteFile(context.home, cluster);
   } catch (error) {
     const [reason = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
     context.warn(
       `How the servers start was not saved: ${reason}`,
-      '  If all servers are down, `succession recover` may need the key `commands` in the cluster file.',
+      `  If all servers are down, \`succession recover\` may need ${need}.`,
     );
   }
 }

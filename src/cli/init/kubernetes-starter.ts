@@ -5,6 +5,7 @@ import { digestOfPlaces } from '../../cluster-file/cluster-identity.js';
 import { countWords } from '../../model/wording.js';
 import { deadline } from '../../operations/cluster/cluster.js';
 import { badInput } from '../../operations/problem.js';
+import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { runKubectl } from '../../platforms/kubernetes/api/kubectl.js';
 import { parseSetFile, placeOfPod } from '../../platforms/kubernetes/cluster-file.js';
 import { findSet } from '../../platforms/kubernetes/discover/find-set.js';
@@ -23,6 +24,9 @@ export interface KubernetesOptions {
 interface SetStarter {
   readonly text: string;
   readonly summary: string;
+  readonly cluster: LiveCluster;
+  /** Whether a running server was read. */
+  readonly isRunning: boolean;
 }
 
 /** Throws with exit status 5 if the StatefulSet can't be read. */
@@ -62,7 +66,7 @@ export async function kubernetesStarter(
     );
   const cluster = liveSet(found.value);
   const summary = `${countWords(cluster.ensemble.length, 'member')} of ${cluster.name}, in the namespace ${namespace} of the context ${context}.`;
-  return { text, summary };
+  return { text, summary, cluster, isRunning: found.value.found.servers !== null };
 }
 
 function starterFor(name: string, place: Readonly<Record<string, string | undefined>>): string {

@@ -1,7 +1,7 @@
 // `recover` on a real Kubernetes cluster. kazoo writes before it, and looks for these writes on each member after it.
 // @module-tag long
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { onChartRequests, whyNoKubernetes } from '../../../tools/kubernetes-lab/lab.js';
@@ -184,6 +184,18 @@ describe.skipIf(lacking !== null)(
       expectStatus(await zk.run('recover', '--from-folder', copy, ...zk.confirm), 0);
 
       expect(await zk.count('/before')).toEqual([100, 100, 100]);
+      await zk.expectAsInstalled();
+    });
+
+    test('all containers crash before any run, and `init` has kept where their data are', async () => {
+      const zk = await install('after-init');
+      await zk.write('/before', 20);
+      await zk.crash(Object.fromEntries(all.map((pod) => [pod, badEpoch])));
+      expect(readdirSync(join(zk.home, 'clusters'))).toHaveLength(1);
+
+      expectStatus(await zk.run('recover', ...zk.confirm), 0);
+
+      expect(await zk.count('/before')).toEqual([20, 20, 20]);
       await zk.expectAsInstalled();
     });
 
