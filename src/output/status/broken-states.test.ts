@@ -48,12 +48,13 @@ test('with two of three hosts off, the first lines say that no quorum answers', 
   expect(text).toMatch(/^west: no quorum answers\nNo quorum can be seen: .* zk1 and zk2 do not answer/);
 });
 
+const deepTextOf = (first: MemberStatus, ...findings: MemberFinding[]): string =>
+  textOf(statusOf([first, follower, leader], { checks: { ...checksOf(...findings), isDeep: true } }));
+
 test('a deep check does not claim the files of a member that serves, but was not read', () => {
-  const scopeOf = (first: MemberStatus, ...findings: MemberFinding[]) =>
-    textOf(statusOf([first, follower, leader], { checks: { ...checksOf(...findings), isDeep: true } }));
   const unread = member(1, { mode: 'follower', running: null, noAnswer: 'no shell' });
-  expect(scopeOf(unread, unreadFinding('zk1', 'no shell'))).toContain('has data, except as noted above.');
-  expect(scopeOf(member(1, { mode: 'follower' }))).toContain('has data.');
+  expect(deepTextOf(unread, unreadFinding('zk1', 'no shell'))).toContain('has data, except as noted above.');
+  expect(deepTextOf(member(1, { mode: 'follower' }))).toContain('has data.');
 });
 
 test('if no host answers, nothing is said about the quorum', () => {
