@@ -47,20 +47,18 @@ esac`,
 const obstacles = async (signal: AbortSignal) =>
   setObstacles(valueOf(await findSet(storedSet(), '', signal)), viewOf());
 
-test.each([
-  ['no-answer', timeout],
-  ['no-shell', forbidden],
-  ['no-shell', failing('stat /bin/sh: no such file or directory')],
-])('%s is the finding for an exec that does: %s', async (code, exec) => {
+const failedExecs = [
+  { exec: timeout, code: 'no-answer', words: 'TLS handshake timeout' },
+  { exec: forbidden, code: 'no-shell', words: 'no Role' },
+  { exec: failing('stat /bin/sh: no such file or directory'), code: 'no-shell', words: 'has no /bin/sh' },
+];
+
+test.each(failedExecs)('$code is the finding after $words', async ({ exec, code }) => {
   kubectlWith(exec);
   expect(await obstacles(never)).toMatchObject([{ code, effect: 'no-run' }]);
 });
 
-test.each([
-  ['TLS handshake timeout', timeout],
-  ['no Role', forbidden],
-  ['has no /bin/sh', failing('stat /bin/sh: no such file or directory')],
-])('whether a restart can keep a pod is not known after "%s"', async (words, exec) => {
+test.each(failedExecs)('whether a pod can stay is not known after $words', async ({ exec, words }) => {
   kubectlWith(exec);
   const hosts = { ...setHosts(valueOf(await findSet(storedSet(), '', never))), signal: never };
   expect((await newPodNeeds(hosts, viewOf(), ['zk-0'])).get('zk-0')).toEqual({

@@ -12,7 +12,7 @@ import type { Pod } from '../api/objects.js';
 import type { SetView } from '../api/read-set.js';
 import { changeSince, podInputSchema, inputsOf, type PodInput, unseenInputOf } from './pod-inputs.js';
 import { hasHold, hasOldTemplate, podState } from './pod-state.js';
-import type { SetHosts } from './set-hosts.js';
+import { type SetHosts, whyServersUnread } from './set-hosts.js';
 
 /** `reason` completes "because …". */
 export interface NewPodNeed {
@@ -110,7 +110,7 @@ export async function containerNeed(
 ): Promise<NewPodNeed | null> {
   if (hasHold(pod)) return { kind: 'container', reason: 'a run has given the pod a finalizer' };
   const server = serverView(hosts.cluster, address);
-  if (server === undefined) return unreadProcesses(hosts.found.unread ?? 'its server has only just started');
+  if (server === undefined) return unreadProcesses(whyServersUnread(hosts));
   const answer = await readServer(hosts, server, hostScript(server, endsContainer({})), answerSchema);
   if (answer.kind === 'unknown') return unreadProcesses(answer.reason);
   if (!answer.mayKill)

@@ -8,7 +8,7 @@ import { withWeightsRemedy } from './weighted-pods.js';
 import { type SetView, wantedPods, podInName } from '../api/read-set.js';
 import { containerInstance } from './container-instance.js';
 import { hasHold, hasOldTemplate, isReleasable, podState } from './pod-state.js';
-import { isPlannedToStay, type SetHosts, votingPods } from './set-hosts.js';
+import { isPlannedToStay, type SetHosts, votingPods, whyServersUnread } from './set-hosts.js';
 
 /** The observations of one snapshot begin within this time. */
 export const sameMomentMs = 50;
@@ -85,7 +85,7 @@ async function observeOnce<Observed extends HostObservation>(
         return {
           ...unknown,
           obstacle: found.isUnanswered === true ? 'no-answer' : 'script-failed',
-          reason: found.unread ?? 'its server has only just started',
+          reason: whyServersUnread(hosts),
         };
       const files = await readFiles();
       return files.kind === 'unknown' ? files : { ...withWeightsRemedy(files), instance };

@@ -66,6 +66,11 @@ export function isPlannedToStay({ kept }: SetHosts, pod: Address): boolean {
   return kept !== undefined && (kept.kind === 'all' || !kept.except.includes(pod));
 }
 
+/** Why `found.servers` is null, for a pod whose container runs. */
+export function whyServersUnread({ found }: SetCluster): string {
+  return found.unread ?? 'its server has only just started';
+}
+
 export function votingPods({ found }: SetCluster): Ensemble {
   return ensembleOf(found.pods.flatMap(({ id, address, isVoter }) => (isVoter ? [{ id, address }] : [])));
 }
