@@ -1,10 +1,12 @@
 // What an earlier release stored opens, whole: plans, cluster files and run folders.
 // test/servers/zookeeper-runs/earlier-releases.test.ts continues the killed runs on real servers.
 
+import { execFile, spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import * as z from 'zod';
 import { parsePlanFile } from '../../../src/operations/planning/plan-file.js';
@@ -12,8 +14,9 @@ import { checkPlan, readJournal } from '../../../src/index.js';
 import { reportSchema } from '../../../src/output/report/report.js';
 import { loadClusterFile } from '../../../src/platforms/read-cluster.js';
 import { allCases } from '../../support/all-cases.js';
-import { begin } from '../../support/commands/command.js';
+import { follow } from '../../support/commands/command.js';
 import {
+  checkout,
   firstRelease,
   jsonOf,
   laterReleases,
@@ -230,10 +233,15 @@ describe('run folders', () => {
   );
 
   const watched = samplesIn('runs').filter(([, name]) => allCases || name === 'dcos-finished.tar.gz');
+  // `watch` asks the members of a run that has not finished, and those of DC/OS had the addresses of a lab.
+  const inOwnNetwork = ['--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh'];
+  const isolated = test.runIf(spawnSync('unshare', [...inOwnNetwork, 'true']).status === 0);
 
-  test.each(watched)('`watch` serves all records and writes of %s %s', async (release, name) => {
+  isolated.each(watched)('`watch` serves all records and writes of %s %s', async (release, name) => {
     const home = unpack(samplePath(release, 'runs', name));
-    const watch = begin(home, ['watch', '--read-only']);
+    const command = [process.execPath, join(checkout, 'bin/succession'), 'watch', '--read-only'];
+    const env = { ...process.env, SUCCESSION_HOME: home, NO_COLOR: '1' };
+    const watch = follow(spawn('unshare', [...inOwnNetwork, ...command], { env }));
     onTestFinished(async () => {
       watch.child.kill();
       await watch.end;
@@ -246,8 +254,13 @@ describe('run folders', () => {
         });
     });
     const token = /token=([\w-]+)/.exec(address.href)?.[1] ?? '';
-    const get = async (kind: string) =>
-      publishedSchema(kind).parse(await (await fetch(`${address.origin}/api/${kind}?token=${token}`)).json());
+    const print = 'fetch(process.argv[1]).then((answer) => answer.text()).then(console.log)';
+    const client = [`--target=${watch.child.pid}`, '--net', process.execPath, '-e', print];
+    const get = async (kind: string) => {
+      const url = `${address.origin}/api/${kind}?token=${token}`;
+      const { stdout } = await promisify(execFile)('nsenter', [...client, url], { maxBuffer: Infinity });
+      return publishedSchema(kind).parse(jsonOf(stdout));
+    };
     const lines = readFileSync(runIn(home).journal, 'utf8').split('\n').length - 1;
     expect(await get('run')).toMatchObject({ damage: null, state: { records: lines } });
     const { total } = z
