@@ -69,7 +69,7 @@ function sumsOf(all: readonly Loaded[], path: string) {
 
 async function expectSame(all: readonly Loaded[], options: TreeOptions): Promise<void> {
   // A server changes the znodes below /zookeeper without transactions.
-  for (const loaded of all.filter(({ path }) => !/^\/(?:ballast\/|zookeeper)/.test(path))) {
+  for (const loaded of all.filter(({ path }) => !/^\/(?:@\/|zookeeper)/.test(path))) {
     const { path, value, stat } = loaded;
     const outcome = await tree({ ...options, path, value: true });
     if (outcome.kind === 'failed') throw new Error(outcome.message);

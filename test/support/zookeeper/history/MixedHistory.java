@@ -52,9 +52,9 @@ public class MixedHistory {
     port.startup(new ZooKeeperServer(folder, folder, 2000));
     String address = "127.0.0.1:" + port.getLocalPort();
     ZooKeeper first = connect(address);
-    // A snapshot of these takes long enough for many writes.
-    List<Op> ballast = new ArrayList<>(List.of(Op.create("/ballast", null, OPEN, CreateMode.PERSISTENT)));
-    for (int index = 0; index < 2000; index++) ballast.add(Op.create("/ballast/" + index, new byte[index % 200], OPEN, CreateMode.PERSISTENT));
+    // A snapshot of these takes long enough for many writes. By the hash of its name, it reaches "@" before the other znodes.
+    List<Op> ballast = new ArrayList<>(List.of(Op.create("/@", null, OPEN, CreateMode.PERSISTENT)));
+    for (int index = 0; index < 2000; index++) ballast.add(Op.create("/@/" + index, new byte[index % 200], OPEN, CreateMode.PERSISTENT));
     first.multi(ballast);
     java.util.concurrent.ExecutorService pool = java.util.concurrent.Executors.newFixedThreadPool(4);
     List<java.util.concurrent.Callable<Void>> clients = new ArrayList<>();
