@@ -10,6 +10,7 @@ import { formatList } from '../../model/wording.js';
 import type { BackupList, ListedBackup } from '../../output/recovery/backup-list.js';
 import { traitsOf } from '../../planner/platform-traits.js';
 import type { LiveCluster, OpenDisks } from '../../platforms/contract/live-cluster.js';
+import { whyNoView } from '../../servers/host/cluster-spec.js';
 import { readComparedEnsemble } from '../../servers/storage/copies/compare-copy.js';
 import {
   type DescribedCopy,
@@ -96,7 +97,7 @@ export async function readCatalogue(
   const answers = await Promise.all(
     scope.hosts.map(async (host) => {
       const owner = closed.has(host) ? undefined : access.ownerOf(host);
-      const reason = closed.get(host) ?? 'the cluster file does not say where its files are';
+      const reason = closed.get(host) ?? whyNoView(access);
       return {
         host,
         read: owner ? await readHostCopies(ensemble, owner, only) : { kind: 'unknown' as const, reason },

@@ -11,7 +11,7 @@ import type { PastMoment, SourcePlace } from '../../planner/recovery/recovery.js
 import type { LiveCluster } from '../../platforms/contract/live-cluster.js';
 import { listedRestoreWindow } from '../../servers/backup/create/restore-window.js';
 import { openLocalBackup } from '../../servers/backup/open/local-backup.js';
-import { type ClusterClient, serverView } from '../../servers/host/cluster-spec.js';
+import { type ClusterClient, serverView, whyNoView } from '../../servers/host/cluster-spec.js';
 import type { WantedSource } from '../../servers/recovery/recovery-request.js';
 import { readOnce } from '../../servers/recovery/source/read-sources.js';
 import { backupSubfolder } from '../../servers/storage/copies/backup-folder.js';
@@ -154,7 +154,7 @@ async function listOnHost(
   run: string | null,
 ): Promise<ListedSource | string> {
   const view = serverView(hosts.cluster, host);
-  if (view === undefined) return 'the cluster file does not say where its files are';
+  if (view === undefined) return whyNoView(hosts.cluster);
   const files = await hostDisk(hosts, diskOwnerOf(view), run === null ? '.' : backupSubfolder(run));
   if (files.kind === 'unknown') return files.reason;
   if (files.listing.files.length === 0) return run === null ? 'it has no snapshot and no log' : 'it has none';

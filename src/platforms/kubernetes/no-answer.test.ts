@@ -1,6 +1,7 @@
 // A missing answer says nothing about the image, the rights or the server list.
 
 import { expect, test } from 'vitest';
+import { scratchFolder, succession } from '../../../test/shell/releases/samples.js';
 import {
   containerIn,
   podObject,
@@ -22,7 +23,8 @@ import { leftoverClaims } from './observe/pod-findings.js';
 import { setObstacles } from './observe/set-obstacles.js';
 import { withComparableList } from './observe/observe-pod.js';
 import { freePort } from '../../../test/support/zookeeper/ssh-server.js';
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setHosts } from './observe/set-hosts.js';
 import { crashProblems } from './recovery/check-pods.js';
 
@@ -65,6 +67,16 @@ test.each(failedExecs)('whether a pod can stay is not known after $words', async
     kind: 'unanswered',
     reason: expect.stringContaining(words) as unknown,
   });
+});
+
+test.each(['history', 'tree', 'backups'])('`%s` says why no pod was read', async (command) => {
+  kubectlWith(failing('stat /bin/sh: no such file or directory'));
+  const home = scratchFolder();
+  const file = join(home, 'cluster.yaml');
+  writeFileSync(file, JSON.stringify({ ...storedSet(), found: undefined }));
+  const { status, out, err } = await succession(home, command, '--cluster', file);
+  expect(out + err).toContain('has no /bin/sh');
+  expect(status).toBe(5);
 });
 
 test('pods that are not read in time have timed out', async () => {

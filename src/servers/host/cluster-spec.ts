@@ -60,6 +60,8 @@ export interface ClusterSpec<Host extends HostSpec = HostSpec> extends ServerTem
   readonly ownClients?: readonly string[];
   /** The folder for all kept disks. Absent: each is beside its data. */
   readonly keptRoot?: string;
+  /** Why the spec has no paths, if the platform takes them from the servers and not from the cluster file. */
+  readonly unread?: string | undefined;
 }
 
 /** A cluster, and the transport that runs scripts on its hosts. */
@@ -118,6 +120,11 @@ export function serverView(spec: ClusterSpec, address: Address): ServerView | un
     },
     ports: portsOf(spec, host),
   };
+}
+
+/** Why {@link serverView} gives undefined. */
+export function whyNoView({ unread }: Pick<ClusterSpec, 'unread'>): string {
+  return unread ?? 'the cluster file does not say where its files are';
 }
 
 /** Throws `InvariantError` where {@link serverView} gives undefined. */

@@ -4,11 +4,11 @@ import type { Address } from '../../model/ensemble.js';
 import type { ServiceObservation } from '../../model/server-report.js';
 import type { HostClient } from '../host/run-script.js';
 import type { DiskOwner } from './disk/host-disk.js';
-import { serverView, type ClusterClient, type ServerView } from '../host/cluster-spec.js';
+import { serverView, type ClusterClient, type ClusterSpec, type ServerView } from '../host/cluster-spec.js';
 import { hostScript } from '../member/host-script.js';
 
 /** How a platform reaches the servers and disks of its members. */
-export interface DiskAccess extends HostClient {
+export interface DiskAccess extends HostClient, Pick<ClusterSpec, 'unread'> {
   readonly reach: ClientReach;
   readonly observeService: (address: Address) => Promise<ServiceObservation>;
   /** Undefined: no command can reach that host. */
@@ -36,5 +36,5 @@ export function diskAccessOf(
     const view = serverView(cluster, address);
     return view && diskOwnerOf(view);
   };
-  return { transport, signal, reach, observeService, ownerOf, canRecover: true };
+  return { transport, signal, reach, observeService, ownerOf, unread: cluster.unread, canRecover: true };
 }

@@ -84,6 +84,8 @@ describe.skipIf(lacking !== null)(`a StatefulSet${lacking === null ? '' : ` (${l
     );
     expect(expectStatus(await zk.run('apply', '--restart', '--yes', ...file), 5)).toContain('no-shell');
     expect(expectStatus(await zk.run('recover', '--dry-run', ...file), 5)).toContain('no-shell');
+    for (const command of [['history'], ['backups'], ['restore', '/app', '--before', '1s', '--dry-run']])
+      expect(expectStatus(await zk.run(...command, ...file), 5)).toContain('has no /bin/sh');
   });
 
   test(

@@ -81,7 +81,7 @@ const usualPorts: Ports = { clientPort: 2181, quorumPort: 2888, electionPort: 38
 export function clusterSpecOfSet(described: SetCluster): ClusterSpec {
   const {
     name,
-    found: { servers, pods },
+    found: { servers, pods, unread = 'no running server was found in the pods' },
     zookeeper,
     security,
   } = described;
@@ -107,6 +107,7 @@ export function clusterSpecOfSet(described: SetCluster): ClusterSpec {
       standIn: names.find((one) => one.startsWith(`${address}.`)),
       aliases: [address, ...names],
     })),
+    ...(servers === null && { unread }),
     // Kubernetes starts each pod again.
     ...(servers && {
       paths: servers,

@@ -11,7 +11,7 @@ import { spaceSchema } from '../../host/free-space.js';
 import { type HostClient, readServer, printed, type KnownHost } from '../../host/run-script.js';
 import { hostScript } from '../../member/host-script.js';
 import { type ObservedServer, observeHost } from '../../member/observe-host.js';
-import { serverView, type ServerView } from '../../host/cluster-spec.js';
+import { serverView, type ServerView, whyNoView } from '../../host/cluster-spec.js';
 import { readOnHost, type ReadSource, type ReadingHosts } from '../source/read-sources.js';
 
 const readRecoveryStateFile = shellFile(new URL('../shell/read-recovery-state.sh', import.meta.url));
@@ -67,8 +67,7 @@ export async function readHostState(
   address: Address,
 ): Promise<HostState> {
   const view = serverView(hosts.cluster, address);
-  if (view === undefined)
-    return { kind: 'silent', address, reason: 'the cluster file has no such entry under `hosts`' };
+  if (view === undefined) return { kind: 'silent', address, reason: whyNoView(hosts.cluster) };
   const [server, service, content, place] = await Promise.all([
     observeHost(hosts, address),
     platform.observeService(address, hosts.signal),
